@@ -77,6 +77,7 @@ export const coveredTests: Readonly<Record<string, string>> = {
   'features/replication/recover-sources.scenario.': 'workflows/undo-week-sources.',
   'features/status/headline.scenario.': 'workflows/rebuilding.',
   'inventory/proof/history.scenario.': 'workflows/accidents-older-backups.',
+  'upgrade/middle-releases.e2e.': 'upgrade/releases.',
   'workflows/real/main.e2e.': 'workflows/core.',
   'workflows/real/storage-suite.scenario.': 'workflows/storage-maintenance.',
 };

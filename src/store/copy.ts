@@ -1,20 +1,18 @@
 import { hash } from 'node:crypto';
+import { copyLimits, type CopySource } from './copy-source.ts';
 import type { Database } from './database.ts';
 import { DatabaseError } from './errors.ts';
 import type { Store } from './store.ts';
 import type { Table, Tables } from './tables.ts';
 
 export interface StoreCopyOptions {
-  readonly from: Store;
+  readonly from: CopySource;
   readonly to: Store;
   /** Whether to overwrite existing data in the target database. */
   readonly force: boolean;
   /** A final check that runs before the commit. If the promise rejects, the copy is rolled back. */
   confirm(): Promise<void>;
 }
-
-/** Time limits for the copy transactions, in milliseconds. */
-const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
 
 /**
  * Copies a database to another, possibly of a different provider, and verifies every row. On failure, the
@@ -25,25 +23,27 @@ const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
  */
 export function copyStore({ from, to, force, confirm }: StoreCopyOptions) {
   const models = listModels(from.tables);
-  // Read from a consistent snapshot.
-  const reading = { ...transactionLimits, isolationLevel: 'Serializable' } as const;
   return to.prisma.$transaction(async (target) => {
     await lockTables(target, to, models);
     await ensureEmpty(target, models, force);
-    const rows = await from.prisma.$transaction(async (source) => {
+    const rows = await from.read(async (source) => {
       await lockTables(source, from, models);
       let copied = 0;
       for (const model of models) copied += await copyTable(model, source, target);
       return copied;
-    }, reading);
+    });
     if (to.provider === 'postgresql') await resetSequences(target, models);
     await confirm();
     return { tables: models.length, rows };
-  }, transactionLimits);
+  }, copyLimits);
 }
 
 /** Blocks other writers until the transaction ends. SQLite transactions already hold the write lock. */
-async function lockTables(database: Database, { provider }: Store, models: readonly Table[]): Promise<void> {
+async function lockTables(
+  database: Database,
+  { provider }: Pick<Store, 'provider'>,
+  models: readonly Table[],
+): Promise<void> {
   if (provider !== 'postgresql') return;
   const quoted = models.map(({ name }) => `"${name}"`).join(', ');
   await database.$executeRawUnsafe(`LOCK TABLE ${quoted} IN SHARE ROW EXCLUSIVE MODE`);

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/types.ts';
@@ -14,6 +14,8 @@ export interface Migration {
   readonly sql: string;
   /** Hex-encoded SHA-256 hash of the file, as recorded by Prisma. */
   readonly checksum: string;
+  /** The earlier migrations that this one squashes, from its folder `replaces/`. They lead to the same schema. */
+  readonly replaces?: readonly Migration[];
 }
 
 /** A row of the `_prisma_migrations` table. */
@@ -57,75 +59,38 @@ export function readMigrations(folder: string): Migration[] {
     .sort()
     .map((name) => {
       const sql = readFileSync(join(folder, name, 'migration.sql'), 'utf8');
-      return { name, sql, checksum: hash('sha256', sql) };
+      const replaced = join(folder, name, 'replaces');
+      const replaces = existsSync(replaced) ? readMigrations(replaced) : [];
+      return { name, sql, checksum: hash('sha256', sql), replaces };
     });
 }
 
 /**
- * The two histories of a 0.10.0 database, which the initial migration replaces. Each has the name of its first
- * migration, and the SHA-256 of its sorted, comma-separated checksums for SQLite and for PostgreSQL.
+ * Lists the migrations that a database goes through. One that has begun the migrations which a squash replaces goes
+ * through all of those instead of the squash, so its stored history is never rewritten.
  */
-const squashedHistories = [
-  // Created after 0.3.0: the 38 migrations of 0.10.0.
-  {
-    first: '20261227000000_initial',
-    digests: [
-      '18dec84e8ae74853dc842fb0eb642702464fb80255fd17f359dad4588986fb89',
-      'af66fb17e32bd0a7c8f06ee73f2677cb0e96bfc9657bab2b94e3703dac4afdaf',
-    ],
-  },
-  // Created by 0.3.0 or earlier: the 48 migrations of 0.3.0, then all but the first of 0.10.0.
-  {
-    first: '20261123004328_initial',
-    digests: [
-      '99700db12e832a96a02b9faac3a99aea9172f59f808645719571d9754adb3ca7',
-      'f1a2f387f747eaeef38b09796309d75c53357a3c56d8e83b33bc6bf7b177943e',
-    ],
-  },
-];
-
-const tooOldMessage = `The database is from a version before 0.10.0 and was not changed.
-Stop all servers, and upgrade it with 0.10.0 first. In your checkout, run:
-  git checkout d770ec1e && npm ci
-  npm run -s hub -- migrate --scan-only
-  git checkout - && npm ci
-  npm run -s hub -- migrate --scan-only
-To restore an old backup, run this after the first command:
-  npm run -s hub -- restore <file>
-For a package or a container, see docs/operations/upgrading.md.`;
-
-/**
- * Counts a complete history of version 0.10.0 as the initial migration, whose name sorts after all that it replaces.
- * The stored history is never rewritten.
- *
- * @throws {MigrationError} `DATABASE_TOO_OLD` if the database has only a part of such a history.
- */
-function squashHistory(
-  [initial]: readonly Migration[],
-  applied: readonly AppliedMigration[],
-): readonly AppliedMigration[] {
-  const history = squashedHistories.find(({ first }) => applied.some(({ name }) => name === first));
-  if (!initial || !history) return applied;
-  const checksums = applied.filter(({ name }) => name < initial.name).map(({ checksum }) => checksum);
-  if (!history.digests.includes(hash('sha256', checksums.toSorted().join())))
-    throw new MigrationError('DATABASE_TOO_OLD', tooOldMessage);
-  return [initial, ...applied.filter(({ name }) => name > initial.name)];
+function traceHistory(migrations: readonly Migration[], applied: ReadonlySet<string>): Migration[] {
+  return migrations.flatMap((migration) => {
+    const replaced = traceHistory(migration.replaces ?? [], applied);
+    return replaced.some(({ name }) => applied.has(name)) ? replaced : [migration];
+  });
 }
 
 /**
  * Returns the migrations that have not been applied.
  *
- * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database,
- * `MIGRATION_CHANGED` if a checksum differs, or `DATABASE_TOO_OLD` if it predates version 0.10.0.
+ * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database, or
+ * `MIGRATION_CHANGED` if a checksum differs.
  * @throws {DatabaseError} `DATABASE_OUTDATED` if an existing database needs an upgrade and `upgrade` is false.
  */
 export function selectPendingMigrations(
   migrations: readonly Migration[],
-  history: readonly AppliedMigration[],
+  applied: readonly AppliedMigration[],
   upgrade = true,
 ): Migration[] {
-  const applied = squashHistory(migrations, history);
-  const byName = new Map(migrations.map((migration) => [migration.name, migration]));
+  const done = new Set(applied.map((migration) => migration.name));
+  const history = traceHistory(migrations, done);
+  const byName = new Map(history.map((migration) => [migration.name, migration]));
   for (const { name, checksum } of applied) {
     const migration = byName.get(name);
     if (!migration) {
@@ -141,8 +106,7 @@ export function selectPendingMigrations(
       );
     }
   }
-  const done = new Set(applied.map((migration) => migration.name));
-  const pending = migrations.filter((migration) => !done.has(migration.name));
+  const pending = history.filter((migration) => !done.has(migration.name));
   if (upgrade || applied.length === 0 || pending.length === 0) return pending;
   throw new DatabaseError(
     'DATABASE_OUTDATED',

@@ -23,10 +23,36 @@ describe('selectPendingMigrations', () => {
   });
 });
 
+describe('a squashed history', () => {
+  const inner = { ...migration('b0'), replaces: [migration('a1'), migration('a2')] };
+  const all = [{ ...migration('c0'), replaces: [inner, migration('b1')] }, migration('c1')];
+  const select = (names: string[]) =>
+    selectPendingMigrations(all, names.map(migration)).map(({ name }) => name);
+
+  it.each([[['c0', 'c1']], [['b0', 'b1', 'c1']], [['a1', 'a2', 'b1', 'c1']]])(
+    'is continued from any point of %j',
+    (history) => {
+      for (let count = 1; count <= history.length; count += 1)
+        expect(select(history.slice(0, count))).toEqual(history.slice(count));
+    },
+  );
+
+  it('is skipped by a new database', () => {
+    expect(select([])).toEqual(['c0', 'c1']);
+  });
+
+  it('is rejected if a replaced migration has changed', () => {
+    expect(() => selectPendingMigrations(all, [{ name: 'a1', checksum: 'other' }])).toThrow(
+      expect.objectContaining({ code: 'MIGRATION_CHANGED' }),
+    );
+  });
+});
+
 describe('the migrations', () => {
   it('have the same names for SQLite and PostgreSQL', () => {
-    const names = (provider: string) =>
-      readMigrations(join(prisma, provider, 'migrations')).map(({ name }) => name);
+    const list = (migrations: readonly Migration[] = []): string[] =>
+      migrations.flatMap(({ name, replaces }) => [...list(replaces), name]);
+    const names = (provider: string) => list(readMigrations(join(prisma, provider, 'migrations')));
     expect(names('postgresql')).toEqual(names('sqlite'));
   });
 

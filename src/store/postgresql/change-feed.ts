@@ -108,13 +108,17 @@ export async function installChangeTracking(client: pg.Client): Promise<void> {
  * Drops the change feed and its triggers, which would prevent a migration from altering the columns they
  * reference. The next feed gets a new ID.
  */
-export async function dropChangeTracking(client: pg.Client): Promise<void> {
-  const found = await client.query<{ name: string }>(
-    "SELECT proname AS name FROM pg_proc WHERE pronamespace = current_schema()::regnamespace AND proname LIKE 'noted\\_%'",
-  );
-  for (const { name } of found.rows) await client.query(`DROP FUNCTION "${name}" CASCADE`);
-  await client.query('DROP TABLE IF EXISTS changed_rows');
-}
+export const dropChangeTrackingSql = `
+  DO $$
+  DECLARE name text;
+  BEGIN
+    FOR name IN
+      SELECT proname FROM pg_proc WHERE pronamespace = current_schema()::regnamespace AND proname LIKE 'noted\\_%'
+    LOOP
+      EXECUTE format('DROP FUNCTION %I CASCADE', name);
+    END LOOP;
+  END $$;
+  DROP TABLE IF EXISTS changed_rows`;
 
 /** Builds triggers that notify all servers of the modified tables when a transaction commits. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {

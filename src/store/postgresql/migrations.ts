@@ -1,14 +1,16 @@
 import { randomUUID } from 'node:crypto';
 import { Socket } from 'node:net';
 import type pg from 'pg';
+import type { Database } from '../database.ts';
 import {
+  appliedMigrationsSchema,
   createMigrationsTableSql,
   selectAppliedMigrationsSql,
   selectPendingMigrations,
   type AppliedMigration,
   type Migration,
 } from '../migrations.ts';
-import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
+import { dropChangeTrackingSql, installChangeTracking } from './change-feed.ts';
 import { createPgClient, createClientConfig } from './connection.ts';
 
 const connectTimeoutMs = 10_000;
@@ -33,7 +35,7 @@ export async function migratePostgresql(
     await client.query(createMigrationsTableSql);
     const applied = await client.query<AppliedMigration>(selectAppliedMigrationsSql);
     const pending = selectPendingMigrations(migrations, applied.rows, upgrade);
-    if (pending.length > 0) await dropChangeTracking(client);
+    if (pending.length > 0) await client.query(dropChangeTrackingSql);
     for (const migration of pending) await applyMigration(client, migration);
     await installChangeTracking(client);
     await client.query('COMMIT');
@@ -41,6 +43,19 @@ export async function migratePostgresql(
   } finally {
     await client.end();
   }
+}
+
+/** Applies pending migrations without recording them, for a transaction that only reads and is then rolled back. */
+export async function migrateForReading(
+  transaction: Database,
+  migrations: readonly Migration[],
+): Promise<void> {
+  const applied = appliedMigrationsSchema.parse(
+    await transaction.$queryRawUnsafe(selectAppliedMigrationsSql),
+  );
+  const pending = selectPendingMigrations(migrations, applied);
+  if (pending.length > 0) await transaction.$executeRawUnsafe(dropChangeTrackingSql);
+  for (const { sql } of pending) await transaction.$executeRawUnsafe(sql);
 }
 
 /** Connects to PostgreSQL with the usual settings, so that PgBouncer problems are detected at startup. */

@@ -146,7 +146,7 @@ const integrityResultSchema = z.array(z.string());
  *
  * @throws {DatabaseError} if the source is unreadable or damaged. The copy is then deleted.
  */
-async function copySqlite(from: string, to: string): Promise<number> {
+export async function copySqlite(from: string, to: string): Promise<number> {
   closeSync(openSync(to, 'wx', privateFileMode));
   try {
     await copyPages(from, to);
@@ -235,7 +235,7 @@ function withHubDatabase<Found>(
  */
 export function assertSqliteNotInUse(file: string): void {
   try {
-    assertCompatibleDatabase(file, readBundledMigrations('sqlite'), { upgrade: false });
+    assertCompatibleDatabase(file, readBundledMigrations('sqlite'), { upgrade: true });
   } catch (error) {
     throw explainSqliteError(file, error);
   }

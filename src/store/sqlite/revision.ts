@@ -34,7 +34,7 @@ const tableNamesSchema = z.array(z.string());
 
 /**
  * Installs triggers that count writes per table, at a cost of 1 to 2 µs per row. Runs at every startup,
- * because a migration that rebuilds a table drops its triggers.
+ * because a migration that rebuilds a table drops its triggers. The counters of tables that are gone are deleted.
  */
 export function installWriteCounters(database: Database.Database): void {
   database.exec(
@@ -43,6 +43,7 @@ export function installWriteCounters(database: Database.Database): void {
   const existing = tableNamesSchema.parse(
     database.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").pluck().all(),
   );
+  database.exec('DELETE FROM write_counts WHERE name NOT IN (SELECT name FROM sqlite_schema)');
   for (const { name } of tableNames) if (existing.includes(name)) database.exec(buildCounterTriggers(name));
 }
 

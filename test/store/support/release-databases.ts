@@ -1,5 +1,5 @@
 /** The databases that released versions wrote. `test/upgrade/record.ts` records them. */
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
@@ -12,12 +12,29 @@ const data = join(import.meta.dirname, '..', '..', 'data');
 /** The fixtures that exist for both providers. */
 export const releases = readdirSync(join(data, 'releases')).filter((name) => /^\d/.test(name));
 
+/** The releases that `record.ts` has recorded, with the state of their clusters. */
+export const resumableReleases = releases.filter((name) =>
+  existsSync(join(data, 'releases', name, 'sqlite.json')),
+);
+
 /** Reads a release's database dump (`.sql`) or the state of everything else (`.json`). */
 export function readReleaseFile(
   release: string,
   name: 'pause.sql' | `${Provider}.${'sql' | 'json'}`,
 ): string {
   return readFileSync(join(data, 'releases', release, name), 'utf8');
+}
+
+/**
+ * Returns the dump of 0.3.0 with synthetic rows instead of its own, for cases that the recording lacks. Every column of
+ * every table has a value, and the ID sequences are ahead of the rows. No server can run on these rows.
+ */
+export function readSyntheticDump(provider: Provider): string {
+  const dump = readReleaseFile('0.3.0', `${provider}.sql`);
+  const ownRows = /^INSERT INTO (?!(public\.)?(_prisma_migrations|write_counts|changed_rows))[^]*?\);$/gm;
+  const skipForeignKeys = provider === 'postgresql' ? 'SET session_replication_role = replica;' : '';
+  const rows = readFileSync(join(data, 'synthetic-0.3.0', `${provider}.sql`), 'utf8');
+  return [dump.replaceAll(ownRows, ''), skipForeignKeys, rows].join('\n');
 }
 
 /** Runs SQL statements without opening a store. */

@@ -11,13 +11,18 @@ import {
 import { createBlankDatabase } from '../../support/database.ts';
 
 /** Creates the database that a release left behind, on the current tier's provider, without upgrading it. */
-export async function loadRelease(release: string) {
+export function loadRelease(release: string) {
+  return loadDump((provider) => readReleaseFile(release, `${provider}.sql`));
+}
+
+/** Creates a database from a dump for the current tier's provider. */
+export async function loadDump(readDump: (provider: Provider) => string) {
   const folder = mkdtempSync(join(tmpdir(), 'hub-release-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'hub.db');
   const url = await createBlankDatabase(file);
   const provider: Provider = url.startsWith('file:') ? 'sqlite' : 'postgresql';
-  await executeSql(url, readReleaseFile(release, `${provider}.sql`));
+  await executeSql(url, readDump(provider));
   if (provider === 'postgresql') await keepDatabaseId(url);
   return { folder, file, url, provider };
 }

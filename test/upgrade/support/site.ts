@@ -99,6 +99,7 @@ export async function openSite(options: SiteOptions) {
   };
   return {
     hub,
+    api,
     prisma,
     simulator,
     clock,

@@ -4,7 +4,6 @@ import type { Clock } from '../../../lib/clock.ts';
 import { redactUrl, urlContainsSecret } from '../../../lib/url-redaction.ts';
 import { getKeyFilePath } from '../../../lib/vault.ts';
 import type { DatabaseLocation } from '../../../store/database-url.ts';
-import type { Store } from '../../../store/store.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
@@ -40,9 +39,14 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
     throw new UsageError(
       'Cannot copy a database onto itself. Specify a different database with --from or --to.',
     );
-  const from = await open(source, { mustExist: true });
+  const { force = false } = options;
+  const { openCopySource } = await import('../../../store/copy-source.ts');
+  const from = await openCopySource(await toUrlWithoutTimeouts(source));
   try {
-    const to = await open(target, { mustExist: false });
+    const { openStore } = await import('../../../store/store.ts');
+    const warn = (message: string) => writeLine(context.stderr, message);
+    // An older target is upgraded only if it may be overwritten.
+    const to = await openStore({ url: await toUrlWithoutTimeouts(target), upgrade: force, warn });
     try {
       const { copyStore } = await import('../../../store/copy.ts');
       // A client that connected during the copy would keep writing to the old database.
@@ -50,7 +54,7 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
         await from.close();
         await assertNotInUse(source, context);
       };
-      const copied = await copyStore({ from, to, force: options.force ?? false, confirm });
+      const copied = await copyStore({ from, to, force, confirm });
       if (options.json) {
         writeJson(context.stdout, copied);
         return;
@@ -92,12 +96,11 @@ async function isSameDatabase(source: DatabaseLocation, target: DatabaseLocation
   return from !== undefined && from.dev === to?.dev && from.ino === to.ino;
 }
 
-/** Opens a database with timeouts disabled, because copying can be slow. */
-async function open(location: DatabaseLocation, { mustExist }: { mustExist: boolean }): Promise<Store> {
-  const { openStore } = await import('../../../store/store.ts');
-  if (location.provider === 'sqlite') return openStore({ url: toDatabaseUrl(location), mustExist });
+/** Returns a URL that disables timeouts, because copying can be slow. */
+async function toUrlWithoutTimeouts(location: DatabaseLocation): Promise<string> {
+  if (location.provider === 'sqlite') return toDatabaseUrl(location);
   const { withoutTimeouts } = await import('../../../store/postgresql/connection.ts');
-  return openStore({ url: withoutTimeouts(location.url) });
+  return withoutTimeouts(location.url);
 }
 
 /** Throws a `DatabaseError` or `CommandFailed` if another process is using the database. */

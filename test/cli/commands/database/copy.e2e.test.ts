@@ -1,5 +1,5 @@
 /** `template-hub db copy`: from SQLite to PostgreSQL and back. */
-import { readFileSync, symlinkSync } from 'node:fs';
+import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import pg from 'pg';
@@ -7,7 +7,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { importLegacy } from '../../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../../src/lib/clock.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
-import { executeSql, readReleaseFile } from '../../../store/support/release-databases.ts';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
 import { seedStore } from '../../../support/seed.ts';
 import { waitUntil } from '../../../support/time-limit.ts';
@@ -89,22 +88,6 @@ it('`template-hub db copy` refuses to copy a SQLite file onto itself through a d
   const alias = join(temp.folder, 'alias.db');
   symlinkSync('first.db', alias);
   expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
-});
-
-it('`template-hub db copy` leaves a database from before 0.10.0 unchanged', async () => {
-  const file = join(temp.folder, 'old.db');
-  const old = `file:${file}`;
-  await executeSql(
-    old,
-    `${readReleaseFile('0.10.0', 'sqlite.sql')}
-     DELETE FROM _prisma_migrations WHERE migration_name LIKE '%_recovered_change';
-     PRAGMA journal_mode = WAL;`,
-  );
-  const before = readFileSync(file);
-  const refusal = { code: 1, stderr: expect.stringContaining('git checkout d770ec1e') };
-  expect(await copy(old, first, '--force')).toMatchObject(refusal);
-  expect(await copy(first, old, '--force')).toMatchObject(refusal);
-  expect(readFileSync(file).equals(before)).toBe(true);
 });
 
 it('`template-hub db copy` fails while the source database is in use', async () => {

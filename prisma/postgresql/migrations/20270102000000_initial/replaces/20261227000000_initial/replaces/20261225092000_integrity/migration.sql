@@ -1,0 +1,5 @@
+CREATE TYPE "Integrity" AS ENUM ('VERIFIED', 'UNVERIFIED', 'UNTRUSTED', 'DISK_MISSING', 'MODIFIED', 'DRIFTED');
+
+ALTER TABLE "templates" ADD COLUMN "build_id" TEXT COLLATE "C";
+ALTER TABLE "templates" ADD COLUMN "integrity" "Integrity" NOT NULL DEFAULT 'VERIFIED';
+ALTER TABLE "templates" ADD COLUMN "integrity_detail" TEXT COLLATE "C";

@@ -1,0 +1,5 @@
+-- AlterTable
+ALTER TABLE "audit_events" ADD COLUMN     "dry_run" BOOLEAN NOT NULL DEFAULT false,
+ADD COLUMN     "target" TEXT COLLATE "C";
+
+UPDATE "audit_events" SET "dry_run" = true WHERE "what" = 'planLinks' OR "input" LIKE '%"dryRun":true%';

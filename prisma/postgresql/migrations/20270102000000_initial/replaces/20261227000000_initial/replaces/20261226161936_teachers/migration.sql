@@ -1,0 +1,5 @@
+-- AlterEnum
+ALTER TYPE "RunKind" ADD VALUE 'CLASS_PUBLISH';
+
+-- AlterEnum
+ALTER TYPE "AccessRole" ADD VALUE 'TEACHER';

@@ -1,0 +1,1 @@
+ALTER TYPE "RunOutcome" ADD VALUE 'BLOCKED';

@@ -1,0 +1,1 @@
+ALTER TYPE "WebhookFormat" ADD VALUE 'GOTIFY';

@@ -1,0 +1,1 @@
+ALTER TYPE "IntegrityCode" ADD VALUE 'RESTORED';

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "clusters" ADD COLUMN     "due_work" TEXT COLLATE "C" NOT NULL DEFAULT '[]';

@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "templates" ADD COLUMN     "has_lost_marker" BOOLEAN NOT NULL DEFAULT false;

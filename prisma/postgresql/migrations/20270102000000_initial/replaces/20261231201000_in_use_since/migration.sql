@@ -1,0 +1,1 @@
+ALTER TABLE "applied_tags" ADD COLUMN "in_use_since" TIMESTAMP(3);

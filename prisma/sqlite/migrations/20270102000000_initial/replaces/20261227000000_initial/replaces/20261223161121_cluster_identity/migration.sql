@@ -1,0 +1,5 @@
+-- AlterTable
+ALTER TABLE "clusters" ADD COLUMN "identity" TEXT;
+
+-- CreateIndex
+CREATE INDEX "clusters_identity_idx" ON "clusters"("identity");

@@ -1,0 +1,1 @@
+-- SQLite compares texts by code point as it is.

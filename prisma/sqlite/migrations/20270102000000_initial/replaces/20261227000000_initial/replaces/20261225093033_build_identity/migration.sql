@@ -1,0 +1,9 @@
+ALTER TABLE "classes" ADD COLUMN "source_build_id" TEXT;
+ALTER TABLE "classes" ADD COLUMN "source_name" TEXT;
+ALTER TABLE "family_versions" ADD COLUMN "builds" TEXT NOT NULL DEFAULT '{}';
+ALTER TABLE "templates" ADD COLUMN "machine_id" TEXT;
+
+-- The next scan fills in the builds of replicas and class bases.
+UPDATE "templates"
+SET "build_id" = CASE WHEN "source_cluster_id" IS NULL THEN "generation" ELSE "source_generation" END
+WHERE NOT "is_replica" AND NOT "is_class_template";

@@ -1,0 +1,1 @@
+ALTER TABLE "clusters" ADD COLUMN "plan_findings" TEXT NOT NULL DEFAULT '[]';

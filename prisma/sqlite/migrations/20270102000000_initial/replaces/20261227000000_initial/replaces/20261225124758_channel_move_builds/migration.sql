@@ -1,0 +1,2 @@
+-- AlterTable
+ALTER TABLE "channel_moves" ADD COLUMN "from_builds" TEXT;

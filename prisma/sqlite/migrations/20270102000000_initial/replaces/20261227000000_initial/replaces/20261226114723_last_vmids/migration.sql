@@ -1,0 +1,1 @@
+ALTER TABLE "clusters" ADD COLUMN "last_vmids" TEXT NOT NULL DEFAULT '{}';

@@ -1,0 +1,1 @@
+ALTER TABLE "problem_records" ADD COLUMN "cleared" BOOLEAN NOT NULL DEFAULT false;

@@ -1,0 +1,2 @@
+-- WebhookFormat gains GOTIFY. SQLite stores enums as text, so no table changes.
+SELECT 1;

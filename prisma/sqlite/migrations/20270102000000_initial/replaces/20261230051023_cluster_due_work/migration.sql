@@ -1,0 +1,1 @@
+ALTER TABLE "clusters" ADD COLUMN "due_work" TEXT NOT NULL DEFAULT '[]';

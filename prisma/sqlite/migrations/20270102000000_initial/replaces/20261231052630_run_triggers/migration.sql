@@ -1,0 +1,2 @@
+-- SQLite stores an enum as text, so the new values of "RunTrigger" change no table.
+SELECT 1;

@@ -1,0 +1,1 @@
+-- ChangeKind gains RECOVERED. SQLite stores enums as text, so nothing changes.

@@ -1,0 +1,2870 @@
+SET client_encoding = 'UTF8';
+SET standard_conforming_strings = on;
+SELECT pg_catalog.set_config('search_path', '', false);
+SET check_function_bodies = false;
+SET xmloption = content;
+SET client_min_messages = warning;
+SET row_security = off;
+
+CREATE TYPE public."AccessRole" AS ENUM (
+    'VIEWER',
+    'OPERATOR',
+    'ADMIN',
+    'TEACHER'
+);
+
+
+CREATE TYPE public."AuditOutcome" AS ENUM (
+    'STARTED',
+    'DONE',
+    'DENIED',
+    'FAILED'
+);
+
+
+CREATE TYPE public."BlockerKind" AS ENUM (
+    'BLOCKED',
+    'FAILED',
+    'DEGRADED',
+    'PENDING'
+);
+
+
+CREATE TYPE public."BlockerSubject" AS ENUM (
+    'replicas',
+    'plan',
+    'link'
+);
+
+
+CREATE TYPE public."BootTestResult" AS ENUM (
+    'PASSED',
+    'FAILED',
+    'SKIPPED'
+);
+
+
+CREATE TYPE public."ChangeKind" AS ENUM (
+    'DISCOVERED',
+    'MOVED',
+    'RENAMED',
+    'MISSING',
+    'REAPPEARED',
+    'REPLICATED',
+    'REBUILT',
+    'OUTDATED',
+    'ORPHANED',
+    'REGISTERED',
+    'REMOVED',
+    'UNTRACKED_FOUND',
+    'MODIFIED',
+    'REVOKED',
+    'UNREVOKED'
+);
+
+
+CREATE TYPE public."ClassState" AS ENUM (
+    'DRAFT',
+    'DEPLOYING',
+    'READY',
+    'DEGRADED',
+    'DELETING',
+    'DELETED'
+);
+
+
+CREATE TYPE public."ClusterStatus" AS ENUM (
+    'NEVER_SCANNED',
+    'ONLINE',
+    'DEGRADED',
+    'UNREACHABLE'
+);
+
+
+CREATE TYPE public."EditDecision" AS ENUM (
+    'ACCEPTING',
+    'ACCEPTED',
+    'RESTORING',
+    'DISCARDED'
+);
+
+
+CREATE TYPE public."GuestKind" AS ENUM (
+    'QEMU',
+    'LXC'
+);
+
+
+CREATE TYPE public."HubEventKind" AS ENUM (
+    'CLUSTER_UNREACHABLE',
+    'CLUSTER_CERTIFICATE_CHANGED',
+    'CLUSTER_AUTH_FAILED',
+    'CLUSTER_RECOVERED',
+    'RUN_FINISHED',
+    'RUN_FAILED',
+    'VERSION_DISCOVERED',
+    'VERSION_READY',
+    'VERSION_REVOKED',
+    'CHANNEL_MOVED',
+    'PROBLEM_OPENED',
+    'PROBLEM_RESOLVED'
+);
+
+
+CREATE TYPE public."ImageBuildState" AS ENUM (
+    'BUILDING',
+    'SUCCEEDED',
+    'FAILED',
+    'CANCELLED'
+);
+
+
+CREATE TYPE public."ImageVerification" AS ENUM (
+    'SIGNATURE',
+    'CHECKSUM',
+    'PINNED_DIGEST'
+);
+
+
+CREATE TYPE public."Integrity" AS ENUM (
+    'VERIFIED',
+    'UNVERIFIED',
+    'UNTRUSTED',
+    'DISK_MISSING',
+    'MODIFIED',
+    'DRIFTED'
+);
+
+
+CREATE TYPE public."IntegrityCode" AS ENUM (
+    'DISK_REPLACED',
+    'PUBLICATION_UNVERIFIED',
+    'RESTORED'
+);
+
+
+CREATE TYPE public."LeftoverGuestRole" AS ENUM (
+    'TEACHER',
+    'BASE',
+    'STUDENT',
+    'REPLICA',
+    'TRANSFER'
+);
+
+
+CREATE TYPE public."LeftoverGuestState" AS ENUM (
+    'PENDING_REMOVAL',
+    'UNKNOWN'
+);
+
+
+CREATE TYPE public."MachineRole" AS ENUM (
+    'TEACHER',
+    'STUDENT'
+);
+
+
+CREATE TYPE public."MachineState" AS ENUM (
+    'PLANNED',
+    'PRESENT',
+    'MISSING',
+    'IMPORTED'
+);
+
+
+CREATE TYPE public."NodeState" AS ENUM (
+    'ONLINE',
+    'OFFLINE',
+    'UNKNOWN'
+);
+
+
+CREATE TYPE public."ProblemSeverity" AS ENUM (
+    'ERROR',
+    'WARNING',
+    'INFO'
+);
+
+
+CREATE TYPE public."RunKind" AS ENUM (
+    'REPLICATION',
+    'REMOVAL',
+    'CLASS_DEPLOY',
+    'CLASS_STUDENTS',
+    'CLASS_RESET',
+    'CLASS_DELETE',
+    'BUILD',
+    'CLASS_PUBLISH'
+);
+
+
+CREATE TYPE public."RunOutcome" AS ENUM (
+    'SUCCEEDED',
+    'PARTIAL',
+    'FAILED',
+    'CANCELLED',
+    'BLOCKED'
+);
+
+
+CREATE TYPE public."RunStatus" AS ENUM (
+    'QUEUED',
+    'RUNNING',
+    'FINISHED'
+);
+
+
+CREATE TYPE public."RunTrigger" AS ENUM (
+    'BOOT',
+    'TIMER',
+    'MUTATION',
+    'COMMAND'
+);
+
+
+CREATE TYPE public."StepKind" AS ENUM (
+    'REPLICA',
+    'CLASS_TEACHER',
+    'CLASS_BASE',
+    'CLASS_STUDENT',
+    'REMOVE',
+    'TRANSFER',
+    'UPDATE',
+    'BUILD'
+);
+
+
+CREATE TYPE public."StepPhase" AS ENUM (
+    'PLANNED',
+    'CLONING',
+    'PREPARING',
+    'MIGRATING',
+    'CONVERTING',
+    'REGISTERING',
+    'STARTING',
+    'REMOVING',
+    'ROLLING_BACK',
+    'DONE',
+    'FAILED',
+    'CANCELLED',
+    'DOWNLOADING',
+    'IMPORTING',
+    'CUSTOMIZING',
+    'TESTING'
+);
+
+
+CREATE TYPE public."TemplateState" AS ENUM (
+    'MISSING',
+    'ORPHANED',
+    'OUTDATED',
+    'PRESENT'
+);
+
+
+CREATE TYPE public."WebhookFormat" AS ENUM (
+    'JSON',
+    'SLACK',
+    'DISCORD',
+    'NTFY',
+    'GOTIFY'
+);
+
+
+CREATE FUNCTION public.noted_applied_tags_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_clusters_cluster() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Cluster', written."id", written."id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_clusters_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."id", written."id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_families_family() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Family', written."id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_family_channels_family() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Family', written."family_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_family_versions_family() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Family', written."family_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_image_builds_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_link_states_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."from_id", written."from_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_nodes_cluster() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Cluster', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_nodes_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_plan_blockers_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_replication_policies_cluster() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Cluster', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_replication_policies_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_replication_runs_replicationrun() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('ReplicationRun', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_replication_steps_replicationstep() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('ReplicationStep', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_revoked_builds_revokedbuild() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('RevokedBuild', written."build_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_storages_placements() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Placements', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_tables() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    BEGIN PERFORM pg_notify('template_hub', 'write/' || TG_TABLE_NAME); RETURN NULL; END $$;
+
+
+CREATE FUNCTION public.noted_template_changes_templatechange() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('TemplateChange', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+CREATE FUNCTION public.noted_templates_template() RETURNS trigger
+    LANGUAGE plpgsql
+    AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = 'DELETE' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES ('Template', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+
+
+SET default_tablespace = '';
+
+SET default_table_access_method = heap;
+
+CREATE TABLE public._prisma_migrations (
+    id text NOT NULL,
+    checksum text NOT NULL,
+    finished_at timestamp without time zone,
+    migration_name text NOT NULL,
+    logs text,
+    rolled_back_at timestamp without time zone,
+    started_at timestamp without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    applied_steps_count integer DEFAULT 0 NOT NULL
+);
+
+
+CREATE TABLE public.api_tokens (
+    id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    role public."AccessRole" NOT NULL,
+    clusters text COLLATE pg_catalog."C",
+    hash text NOT NULL COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone NOT NULL,
+    expires_at timestamp(3) without time zone NOT NULL,
+    rotated_at timestamp(3) without time zone,
+    last_used_at timestamp(3) without time zone,
+    revoked_at timestamp(3) without time zone
+);
+
+
+CREATE SEQUENCE public.api_tokens_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.api_tokens_id_seq OWNED BY public.api_tokens.id;
+
+
+CREATE TABLE public.applied_tags (
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    vmid integer NOT NULL,
+    generation text NOT NULL COLLATE pg_catalog."C",
+    wanted text COLLATE pg_catalog."C",
+    channels text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    failures integer DEFAULT 0 NOT NULL,
+    error_code text COLLATE pg_catalog."C",
+    error_message text COLLATE pg_catalog."C",
+    retry_at timestamp(3) without time zone,
+    family text COLLATE pg_catalog."C"
+);
+
+
+CREATE TABLE public.audit_events (
+    id integer NOT NULL,
+    at timestamp(3) without time zone NOT NULL,
+    actor text NOT NULL COLLATE pg_catalog."C",
+    token_id integer,
+    role public."AccessRole",
+    client_address text COLLATE pg_catalog."C",
+    action text NOT NULL COLLATE pg_catalog."C",
+    input text COLLATE pg_catalog."C",
+    target text COLLATE pg_catalog."C",
+    dry_run boolean DEFAULT false NOT NULL,
+    outcome public."AuditOutcome" DEFAULT 'STARTED'::public."AuditOutcome" NOT NULL,
+    code text COLLATE pg_catalog."C",
+    run_id integer,
+    count integer DEFAULT 1 NOT NULL
+);
+
+
+CREATE SEQUENCE public.audit_events_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.audit_events_id_seq OWNED BY public.audit_events.id;
+
+
+CREATE TABLE public.changed_rows (
+    kind text NOT NULL,
+    row_key text NOT NULL,
+    cluster_id text,
+    "position" xid8 NOT NULL
+);
+
+
+COMMENT ON TABLE public.changed_rows IS 'CREATE OR REPLACE FUNCTION "noted_templates_template"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Template'', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_templates_template_rows" AFTER INSERT OR DELETE ON "templates" FOR EACH ROW  EXECUTE FUNCTION "noted_templates_template"();
+    CREATE OR REPLACE TRIGGER "noted_templates_template_update" AFTER UPDATE ON "templates" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."assigned_name" IS DISTINCT FROM NEW."assigned_name" OR OLD."proxmox_vmid" IS DISTINCT FROM NEW."proxmox_vmid" OR OLD."cluster_ip" IS DISTINCT FROM NEW."cluster_ip" OR OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."node" IS DISTINCT FROM NEW."node" OR OLD."kind" IS DISTINCT FROM NEW."kind" OR OLD."state" IS DISTINCT FROM NEW."state" OR OLD."is_replica" IS DISTINCT FROM NEW."is_replica" OR OLD."source_vmid" IS DISTINCT FROM NEW."source_vmid" OR OLD."source_node" IS DISTINCT FROM NEW."source_node" OR OLD."source_cluster_id" IS DISTINCT FROM NEW."source_cluster_id" OR OLD."is_class_template" IS DISTINCT FROM NEW."is_class_template" OR OLD."class_id" IS DISTINCT FROM NEW."class_id" OR OLD."original_template_id" IS DISTINCT FROM NEW."original_template_id" OR OLD."created_by" IS DISTINCT FROM NEW."created_by" OR OLD."generation" IS DISTINCT FROM NEW."generation" OR OLD."machine_id" IS DISTINCT FROM NEW."machine_id" OR OLD."source_generation" IS DISTINCT FROM NEW."source_generation" OR OLD."build_id" IS DISTINCT FROM NEW."build_id" OR OLD."integrity" IS DISTINCT FROM NEW."integrity" OR OLD."integrity_detail" IS DISTINCT FROM NEW."integrity_detail" OR OLD."settings_baseline" IS DISTINCT FROM NEW."settings_baseline" OR OLD."compared_settings" IS DISTINCT FROM NEW."compared_settings" OR OLD."visible_digest" IS DISTINCT FROM NEW."visible_digest" OR OLD."password_changed_at" IS DISTINCT FROM NEW."password_changed_at" OR OLD."config_digest" IS DISTINCT FROM NEW."config_digest" OR OLD."disk_bytes" IS DISTINCT FROM NEW."disk_bytes" OR OLD."storage_names" IS DISTINCT FROM NEW."storage_names" OR OLD."on_shared_storage" IS DISTINCT FROM NEW."on_shared_storage" OR OLD."linked_clones" IS DISTINCT FROM NEW."linked_clones" OR OLD."cores" IS DISTINCT FROM NEW."cores" OR OLD."memory_bytes" IS DISTINCT FROM NEW."memory_bytes" OR OLD."os_type" IS DISTINCT FROM NEW."os_type" OR OLD."tags" IS DISTINCT FROM NEW."tags" OR OLD."pool" IS DISTINCT FROM NEW."pool" OR OLD."imported" IS DISTINCT FROM NEW."imported" OR OLD."created_at" IS DISTINCT FROM NEW."created_at" OR OLD."missing_since" IS DISTINCT FROM NEW."missing_since" OR OLD."reopened_at" IS DISTINCT FROM NEW."reopened_at" OR OLD."copied_at" IS DISTINCT FROM NEW."copied_at" OR OLD."disk_created_at" IS DISTINCT FROM NEW."disk_created_at" OR OLD."built_at" IS DISTINCT FROM NEW."built_at" OR OLD."version_id" IS DISTINCT FROM NEW."version_id" OR OLD."integrity_code" IS DISTINCT FROM NEW."integrity_code" OR OLD."edit_decision" IS DISTINCT FROM NEW."edit_decision" OR OLD."original_baseline" IS DISTINCT FROM NEW."original_baseline" OR OLD."proxmox_name" IS DISTINCT FROM NEW."proxmox_name" OR OLD."clone_storage_names" IS DISTINCT FROM NEW."clone_storage_names") EXECUTE FUNCTION "noted_templates_template"();
+CREATE OR REPLACE FUNCTION "noted_template_changes_templatechange"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''TemplateChange'', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_template_changes_templatechange_rows" AFTER INSERT OR DELETE ON "template_changes" FOR EACH ROW  EXECUTE FUNCTION "noted_template_changes_templatechange"();
+    
+CREATE OR REPLACE FUNCTION "noted_replication_runs_replicationrun"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''ReplicationRun'', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_replication_runs_replicationrun_rows" AFTER INSERT OR DELETE ON "replication_runs" FOR EACH ROW  EXECUTE FUNCTION "noted_replication_runs_replicationrun"();
+    CREATE OR REPLACE TRIGGER "noted_replication_runs_replicationrun_update" AFTER UPDATE ON "replication_runs" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."kind" IS DISTINCT FROM NEW."kind" OR OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."trigger" IS DISTINCT FROM NEW."trigger" OR OLD."status" IS DISTINCT FROM NEW."status" OR OLD."outcome" IS DISTINCT FROM NEW."outcome" OR OLD."request" IS DISTINCT FROM NEW."request" OR OLD."class_id" IS DISTINCT FROM NEW."class_id" OR OLD."family" IS DISTINCT FROM NEW."family" OR OLD."idempotency_key" IS DISTINCT FROM NEW."idempotency_key" OR OLD."steps_total" IS DISTINCT FROM NEW."steps_total" OR OLD."steps_done" IS DISTINCT FROM NEW."steps_done" OR OLD."steps_failed" IS DISTINCT FROM NEW."steps_failed" OR OLD."bytes_total" IS DISTINCT FROM NEW."bytes_total" OR OLD."bytes_done" IS DISTINCT FROM NEW."bytes_done" OR OLD."overlap_bytes" IS DISTINCT FROM NEW."overlap_bytes" OR OLD."bytes_per_second" IS DISTINCT FROM NEW."bytes_per_second" OR OLD."progress_at" IS DISTINCT FROM NEW."progress_at" OR OLD."error_code" IS DISTINCT FROM NEW."error_code" OR OLD."error_message" IS DISTINCT FROM NEW."error_message" OR OLD."cancel_requested_at" IS DISTINCT FROM NEW."cancel_requested_at" OR OLD."created_at" IS DISTINCT FROM NEW."created_at" OR OLD."started_at" IS DISTINCT FROM NEW."started_at" OR OLD."finished_at" IS DISTINCT FROM NEW."finished_at") EXECUTE FUNCTION "noted_replication_runs_replicationrun"();
+CREATE OR REPLACE FUNCTION "noted_replication_steps_replicationstep"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''ReplicationStep'', written."id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_replication_steps_replicationstep_rows" AFTER INSERT OR DELETE ON "replication_steps" FOR EACH ROW  EXECUTE FUNCTION "noted_replication_steps_replicationstep"();
+    CREATE OR REPLACE TRIGGER "noted_replication_steps_replicationstep_update" AFTER UPDATE ON "replication_steps" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."run_id" IS DISTINCT FROM NEW."run_id" OR OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."kind" IS DISTINCT FROM NEW."kind" OR OLD."guest_kind" IS DISTINCT FROM NEW."guest_kind" OR OLD."phase" IS DISTINCT FROM NEW."phase" OR OLD."source_vmid" IS DISTINCT FROM NEW."source_vmid" OR OLD."source_node" IS DISTINCT FROM NEW."source_node" OR OLD."source_generation" IS DISTINCT FROM NEW."source_generation" OR OLD."clone_source_vmid" IS DISTINCT FROM NEW."clone_source_vmid" OR OLD."clone_source_node" IS DISTINCT FROM NEW."clone_source_node" OR OLD."target_node" IS DISTINCT FROM NEW."target_node" OR OLD."target_storage" IS DISTINCT FROM NEW."target_storage" OR OLD."method" IS DISTINCT FROM NEW."method" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."vmid" IS DISTINCT FROM NEW."vmid" OR OLD."remote_cluster_id" IS DISTINCT FROM NEW."remote_cluster_id" OR OLD."remote_node" IS DISTINCT FROM NEW."remote_node" OR OLD."remote_vmid" IS DISTINCT FROM NEW."remote_vmid" OR OLD."remote_upid" IS DISTINCT FROM NEW."remote_upid" OR OLD."token" IS DISTINCT FROM NEW."token" OR OLD."upid" IS DISTINCT FROM NEW."upid" OR OLD."class_id" IS DISTINCT FROM NEW."class_id" OR OLD."replaces_vmid" IS DISTINCT FROM NEW."replaces_vmid" OR OLD."parameters" IS DISTINCT FROM NEW."parameters" OR OLD."basis" IS DISTINCT FROM NEW."basis" OR OLD."rejected_at" IS DISTINCT FROM NEW."rejected_at" OR OLD."attempts" IS DISTINCT FROM NEW."attempts" OR OLD."not_before" IS DISTINCT FROM NEW."not_before" OR OLD."bytes_total" IS DISTINCT FROM NEW."bytes_total" OR OLD."bytes_done" IS DISTINCT FROM NEW."bytes_done" OR OLD."bytes_per_second" IS DISTINCT FROM NEW."bytes_per_second" OR OLD."progress_at" IS DISTINCT FROM NEW."progress_at" OR OLD."error_code" IS DISTINCT FROM NEW."error_code" OR OLD."error_message" IS DISTINCT FROM NEW."error_message" OR OLD."error_detail" IS DISTINCT FROM NEW."error_detail" OR OLD."created_at" IS DISTINCT FROM NEW."created_at" OR OLD."started_at" IS DISTINCT FROM NEW."started_at" OR OLD."finished_at" IS DISTINCT FROM NEW."finished_at" OR OLD."error_cause" IS DISTINCT FROM NEW."error_cause" OR OLD."waiting_for" IS DISTINCT FROM NEW."waiting_for") EXECUTE FUNCTION "noted_replication_steps_replicationstep"();
+CREATE OR REPLACE FUNCTION "noted_clusters_cluster"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Cluster'', written."id", written."id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_clusters_cluster_rows" AFTER INSERT OR DELETE ON "clusters" FOR EACH ROW  EXECUTE FUNCTION "noted_clusters_cluster"();
+    CREATE OR REPLACE TRIGGER "noted_clusters_cluster_update" AFTER UPDATE ON "clusters" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."host" IS DISTINCT FROM NEW."host" OR OLD."port" IS DISTINCT FROM NEW."port" OR OLD."configured" IS DISTINCT FROM NEW."configured" OR OLD."pve_name" IS DISTINCT FROM NEW."pve_name" OR OLD."version" IS DISTINCT FROM NEW."version" OR OLD."quorate" IS DISTINCT FROM NEW."quorate" OR OLD."certificate_expires_at" IS DISTINCT FROM NEW."certificate_expires_at" OR OLD."identity" IS DISTINCT FROM NEW."identity" OR OLD."trust" IS DISTINCT FROM NEW."trust" OR OLD."first_use" IS DISTINCT FROM NEW."first_use" OR OLD."scan_findings" IS DISTINCT FROM NEW."scan_findings" OR OLD."last_vmids" IS DISTINCT FROM NEW."last_vmids" OR OLD."paused" IS DISTINCT FROM NEW."paused" OR OLD."paused_at" IS DISTINCT FROM NEW."paused_at" OR OLD."paused_by" IS DISTINCT FROM NEW."paused_by" OR OLD."status" IS DISTINCT FROM NEW."status" OR OLD."status_since" IS DISTINCT FROM NEW."status_since" OR OLD."last_scan_started_at" IS DISTINCT FROM NEW."last_scan_started_at" OR OLD."last_scan_at" IS DISTINCT FROM NEW."last_scan_at" OR OLD."last_error_at" IS DISTINCT FROM NEW."last_error_at" OR OLD."last_error_code" IS DISTINCT FROM NEW."last_error_code" OR OLD."last_error_message" IS DISTINCT FROM NEW."last_error_message" OR OLD."measures" IS DISTINCT FROM NEW."measures" OR OLD."created_at" IS DISTINCT FROM NEW."created_at" OR OLD."pin_expires_at" IS DISTINCT FROM NEW."pin_expires_at" OR OLD."reference_host" IS DISTINCT FROM NEW."reference_host" OR OLD."token_expires_at" IS DISTINCT FROM NEW."token_expires_at" OR OLD."file_policy" IS DISTINCT FROM NEW."file_policy" OR OLD."namesakes" IS DISTINCT FROM NEW."namesakes" OR OLD."used_aliases" IS DISTINCT FROM NEW."used_aliases" OR OLD."scan_interval_seconds" IS DISTINCT FROM NEW."scan_interval_seconds" OR OLD."removed" IS DISTINCT FROM NEW."removed" OR OLD."due_work" IS DISTINCT FROM NEW."due_work") EXECUTE FUNCTION "noted_clusters_cluster"();
+CREATE OR REPLACE FUNCTION "noted_nodes_cluster"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Cluster'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_nodes_cluster_rows" AFTER INSERT OR DELETE ON "nodes" FOR EACH ROW  EXECUTE FUNCTION "noted_nodes_cluster"();
+    CREATE OR REPLACE TRIGGER "noted_nodes_cluster_update" AFTER UPDATE ON "nodes" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."state" IS DISTINCT FROM NEW."state" OR OLD."version" IS DISTINCT FROM NEW."version" OR OLD."cpus" IS DISTINCT FROM NEW."cpus" OR OLD."memory_total" IS DISTINCT FROM NEW."memory_total" OR OLD."guests" IS DISTINCT FROM NEW."guests" OR OLD."last_error_code" IS DISTINCT FROM NEW."last_error_code" OR OLD."last_error_message" IS DISTINCT FROM NEW."last_error_message") EXECUTE FUNCTION "noted_nodes_cluster"();
+CREATE OR REPLACE FUNCTION "noted_replication_policies_cluster"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Cluster'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_replication_policies_cluster_rows" AFTER INSERT OR DELETE ON "replication_policies" FOR EACH ROW  EXECUTE FUNCTION "noted_replication_policies_cluster"();
+    CREATE OR REPLACE TRIGGER "noted_replication_policies_cluster_update" AFTER UPDATE ON "replication_policies" FOR EACH ROW WHEN (OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."policy" IS DISTINCT FROM NEW."policy") EXECUTE FUNCTION "noted_replication_policies_cluster"();
+CREATE OR REPLACE FUNCTION "noted_families_family"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Family'', written."id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_families_family_rows" AFTER INSERT OR DELETE ON "families" FOR EACH ROW  EXECUTE FUNCTION "noted_families_family"();
+    CREATE OR REPLACE TRIGGER "noted_families_family_update" AFTER UPDATE ON "families" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."spec" IS DISTINCT FROM NEW."spec" OR OLD."from_file" IS DISTINCT FROM NEW."from_file" OR OLD."dormant" IS DISTINCT FROM NEW."dormant" OR OLD."priority" IS DISTINCT FROM NEW."priority" OR OLD."warnings" IS DISTINCT FROM NEW."warnings" OR OLD."created_at" IS DISTINCT FROM NEW."created_at") EXECUTE FUNCTION "noted_families_family"();
+CREATE OR REPLACE FUNCTION "noted_family_versions_family"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Family'', written."family_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_family_versions_family_rows" AFTER INSERT OR DELETE ON "family_versions" FOR EACH ROW  EXECUTE FUNCTION "noted_family_versions_family"();
+    CREATE OR REPLACE TRIGGER "noted_family_versions_family_update" AFTER UPDATE ON "family_versions" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."family_id" IS DISTINCT FROM NEW."family_id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."builds" IS DISTINCT FROM NEW."builds" OR OLD."first_seen_at" IS DISTINCT FROM NEW."first_seen_at" OR OLD."ready_since" IS DISTINCT FROM NEW."ready_since" OR OLD."retired_at" IS DISTINCT FROM NEW."retired_at" OR OLD."kept_by_rules" IS DISTINCT FROM NEW."kept_by_rules" OR OLD."revoked_by_admin" IS DISTINCT FROM NEW."revoked_by_admin" OR OLD."revoked_from" IS DISTINCT FROM NEW."revoked_from" OR OLD."revokes_later" IS DISTINCT FROM NEW."revokes_later" OR OLD."revoked_reason" IS DISTINCT FROM NEW."revoked_reason" OR OLD."revoked_by" IS DISTINCT FROM NEW."revoked_by") EXECUTE FUNCTION "noted_family_versions_family"();
+CREATE OR REPLACE FUNCTION "noted_family_channels_family"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Family'', written."family_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_family_channels_family_rows" AFTER INSERT OR DELETE ON "family_channels" FOR EACH ROW  EXECUTE FUNCTION "noted_family_channels_family"();
+    CREATE OR REPLACE TRIGGER "noted_family_channels_family_update" AFTER UPDATE ON "family_channels" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."family_id" IS DISTINCT FROM NEW."family_id" OR OLD."name" IS DISTINCT FROM NEW."name" OR OLD."version_id" IS DISTINCT FROM NEW."version_id" OR OLD."moved_at" IS DISTINCT FROM NEW."moved_at") EXECUTE FUNCTION "noted_family_channels_family"();
+CREATE OR REPLACE FUNCTION "noted_revoked_builds_revokedbuild"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''RevokedBuild'', written."build_id", NULL, pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_revoked_builds_revokedbuild_rows" AFTER INSERT OR DELETE ON "revoked_builds" FOR EACH ROW  EXECUTE FUNCTION "noted_revoked_builds_revokedbuild"();
+    CREATE OR REPLACE TRIGGER "noted_revoked_builds_revokedbuild_update" AFTER UPDATE ON "revoked_builds" FOR EACH ROW WHEN (OLD."build_id" IS DISTINCT FROM NEW."build_id" OR OLD."machine_id" IS DISTINCT FROM NEW."machine_id" OR OLD."revoked_from" IS DISTINCT FROM NEW."revoked_from" OR OLD."revokes_later" IS DISTINCT FROM NEW."revokes_later" OR OLD."unrevoked_at" IS DISTINCT FROM NEW."unrevoked_at") EXECUTE FUNCTION "noted_revoked_builds_revokedbuild"();
+CREATE OR REPLACE FUNCTION "noted_clusters_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."id", written."id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_clusters_placements_rows" AFTER INSERT OR DELETE ON "clusters" FOR EACH ROW  EXECUTE FUNCTION "noted_clusters_placements"();
+    CREATE OR REPLACE TRIGGER "noted_clusters_placements_update" AFTER UPDATE ON "clusters" FOR EACH ROW WHEN (OLD."quorate" IS DISTINCT FROM NEW."quorate" OR OLD."status" IS DISTINCT FROM NEW."status" OR OLD."file_policy" IS DISTINCT FROM NEW."file_policy" OR OLD."namesakes" IS DISTINCT FROM NEW."namesakes" OR OLD."used_aliases" IS DISTINCT FROM NEW."used_aliases" OR OLD."removed" IS DISTINCT FROM NEW."removed" OR OLD."due_work" IS DISTINCT FROM NEW."due_work") EXECUTE FUNCTION "noted_clusters_placements"();
+CREATE OR REPLACE FUNCTION "noted_nodes_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_nodes_placements_rows" AFTER INSERT OR DELETE ON "nodes" FOR EACH ROW  EXECUTE FUNCTION "noted_nodes_placements"();
+    CREATE OR REPLACE TRIGGER "noted_nodes_placements_update" AFTER UPDATE ON "nodes" FOR EACH ROW WHEN (OLD."state" IS DISTINCT FROM NEW."state" OR OLD."last_error_code" IS DISTINCT FROM NEW."last_error_code") EXECUTE FUNCTION "noted_nodes_placements"();
+CREATE OR REPLACE FUNCTION "noted_storages_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_storages_placements_rows" AFTER INSERT OR DELETE ON "storages" FOR EACH ROW  EXECUTE FUNCTION "noted_storages_placements"();
+    CREATE OR REPLACE TRIGGER "noted_storages_placements_update" AFTER UPDATE ON "storages" FOR EACH ROW WHEN (OLD."shared" IS DISTINCT FROM NEW."shared" OR OLD."content" IS DISTINCT FROM NEW."content" OR OLD."active" IS DISTINCT FROM NEW."active" OR OLD."enabled" IS DISTINCT FROM NEW."enabled") EXECUTE FUNCTION "noted_storages_placements"();
+CREATE OR REPLACE FUNCTION "noted_replication_policies_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_replication_policies_placements_rows" AFTER INSERT OR DELETE ON "replication_policies" FOR EACH ROW  EXECUTE FUNCTION "noted_replication_policies_placements"();
+    CREATE OR REPLACE TRIGGER "noted_replication_policies_placements_update" AFTER UPDATE ON "replication_policies" FOR EACH ROW WHEN (OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."policy" IS DISTINCT FROM NEW."policy") EXECUTE FUNCTION "noted_replication_policies_placements"();
+CREATE OR REPLACE FUNCTION "noted_plan_blockers_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_plan_blockers_placements_rows" AFTER INSERT OR DELETE ON "plan_blockers" FOR EACH ROW  EXECUTE FUNCTION "noted_plan_blockers_placements"();
+    CREATE OR REPLACE TRIGGER "noted_plan_blockers_placements_update" AFTER UPDATE ON "plan_blockers" FOR EACH ROW WHEN (OLD."id" IS DISTINCT FROM NEW."id" OR OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."template_id" IS DISTINCT FROM NEW."template_id" OR OLD."subject" IS DISTINCT FROM NEW."subject" OR OLD."node" IS DISTINCT FROM NEW."node" OR OLD."link_to" IS DISTINCT FROM NEW."link_to" OR OLD."kind" IS DISTINCT FROM NEW."kind" OR OLD."code" IS DISTINCT FROM NEW."code" OR OLD."message" IS DISTINCT FROM NEW."message" OR OLD."cause" IS DISTINCT FROM NEW."cause" OR OLD."basis" IS DISTINCT FROM NEW."basis") EXECUTE FUNCTION "noted_plan_blockers_placements"();
+CREATE OR REPLACE FUNCTION "noted_applied_tags_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_applied_tags_placements_rows" AFTER INSERT OR DELETE ON "applied_tags" FOR EACH ROW  EXECUTE FUNCTION "noted_applied_tags_placements"();
+    CREATE OR REPLACE TRIGGER "noted_applied_tags_placements_update" AFTER UPDATE ON "applied_tags" FOR EACH ROW WHEN (OLD."cluster_id" IS DISTINCT FROM NEW."cluster_id" OR OLD."vmid" IS DISTINCT FROM NEW."vmid" OR OLD."generation" IS DISTINCT FROM NEW."generation" OR OLD."wanted" IS DISTINCT FROM NEW."wanted" OR OLD."channels" IS DISTINCT FROM NEW."channels" OR OLD."failures" IS DISTINCT FROM NEW."failures" OR OLD."error_code" IS DISTINCT FROM NEW."error_code" OR OLD."error_message" IS DISTINCT FROM NEW."error_message" OR OLD."retry_at" IS DISTINCT FROM NEW."retry_at" OR OLD."family" IS DISTINCT FROM NEW."family") EXECUTE FUNCTION "noted_applied_tags_placements"();
+CREATE OR REPLACE FUNCTION "noted_image_builds_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."cluster_id", written."cluster_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_image_builds_placements_rows" AFTER INSERT OR DELETE ON "image_builds" FOR EACH ROW  EXECUTE FUNCTION "noted_image_builds_placements"();
+    CREATE OR REPLACE TRIGGER "noted_image_builds_placements_update" AFTER UPDATE ON "image_builds" FOR EACH ROW WHEN (OLD."build_id" IS DISTINCT FROM NEW."build_id") EXECUTE FUNCTION "noted_image_builds_placements"();
+CREATE OR REPLACE FUNCTION "noted_link_states_placements"() RETURNS trigger LANGUAGE plpgsql AS $$
+    DECLARE written record;
+    BEGIN
+      IF TG_OP = ''DELETE'' THEN written := OLD; ELSE written := NEW; END IF;
+      INSERT INTO changed_rows (kind, row_key, cluster_id, position)
+      VALUES (''Placements'', written."from_id", written."from_id", pg_current_xact_id())
+      ON CONFLICT (kind, row_key) DO UPDATE SET cluster_id = excluded.cluster_id, position = excluded.position;
+      RETURN NULL;
+    END $$;
+    CREATE OR REPLACE TRIGGER "noted_link_states_placements_rows" AFTER INSERT OR DELETE ON "link_states" FOR EACH ROW  EXECUTE FUNCTION "noted_link_states_placements"();
+    CREATE OR REPLACE TRIGGER "noted_link_states_placements_update" AFTER UPDATE ON "link_states" FOR EACH ROW WHEN (OLD."file_rules" IS DISTINCT FROM NEW."file_rules" OR OLD."paused_at" IS DISTINCT FROM NEW."paused_at") EXECUTE FUNCTION "noted_link_states_placements"();
+DROP FUNCTION IF EXISTS noted_tables CASCADE;
+CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
+    BEGIN PERFORM pg_notify(''template_hub'', ''write/'' || TG_TABLE_NAME); RETURN NULL; END $$;
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "api_tokens" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "revoked_sessions" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "audit_events" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "image_builds" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "classes" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "class_machines" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "leftover_guests" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "clusters" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "nodes" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "storages" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "link_states" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "families" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "family_versions" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "revoked_builds" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "family_channels" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "channel_moves" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "pending_original_removals" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "version_clones" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "problem_records" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "stage_failures" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "pending_removals" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "recovery_states" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "replication_runs" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "replication_steps" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "replication_policies" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "plan_blockers" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "leases" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "servers" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "idempotent_results" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "templates" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "template_changes" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "applied_tags" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "webhooks" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "webhook_deliveries" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();
+CREATE OR REPLACE TRIGGER noted_tables AFTER INSERT OR UPDATE OR DELETE ON "hub_events" FOR EACH STATEMENT EXECUTE FUNCTION noted_tables();';
+
+
+CREATE TABLE public.channel_moves (
+    id integer NOT NULL,
+    family_id integer NOT NULL,
+    channel text NOT NULL COLLATE pg_catalog."C",
+    at timestamp(3) without time zone NOT NULL,
+    actor text COLLATE pg_catalog."C",
+    from_version text COLLATE pg_catalog."C",
+    from_builds text COLLATE pg_catalog."C",
+    to_version text COLLATE pg_catalog."C",
+    reason text COLLATE pg_catalog."C",
+    database_id text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.channel_moves_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.channel_moves_id_seq OWNED BY public.channel_moves.id;
+
+
+CREATE TABLE public.class_machines (
+    id integer NOT NULL,
+    class_id integer NOT NULL,
+    cluster_id text COLLATE pg_catalog."C",
+    role public."MachineRole" NOT NULL,
+    state public."MachineState" DEFAULT 'PLANNED'::public."MachineState" NOT NULL,
+    number integer,
+    vmid integer,
+    node text COLLATE pg_catalog."C",
+    name text COLLATE pg_catalog."C",
+    assigned_to text COLLATE pg_catalog."C",
+    proxmox_user text COLLATE pg_catalog."C",
+    base_vmid integer,
+    generation integer DEFAULT 0 NOT NULL,
+    managed boolean DEFAULT false NOT NULL,
+    mac_address text COLLATE pg_catalog."C",
+    reserved_vmid integer,
+    saved_identity text COLLATE pg_catalog."C",
+    legacy text COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    assigned_at timestamp(3) without time zone,
+    updated_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.class_machines_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.class_machines_id_seq OWNED BY public.class_machines.id;
+
+
+CREATE TABLE public.classes (
+    id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    teacher text COLLATE pg_catalog."C",
+    description text COLLATE pg_catalog."C",
+    owner_id text COLLATE pg_catalog."C",
+    owner text COLLATE pg_catalog."C",
+    join_token text COLLATE pg_catalog."C",
+    join_expires_at timestamp(3) without time zone,
+    join_never_expires boolean DEFAULT false NOT NULL,
+    cluster_id text COLLATE pg_catalog."C",
+    source_vmid integer,
+    source_name text COLLATE pg_catalog."C",
+    source_build_id text COLLATE pg_catalog."C",
+    source_template_id integer,
+    pool text COLLATE pg_catalog."C",
+    nodes text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    vmid_first integer,
+    vmid_last integer,
+    name_pattern text DEFAULT '<class>-<n>'::text NOT NULL COLLATE pg_catalog."C",
+    tags text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    settings text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    state public."ClassState" DEFAULT 'DRAFT'::public."ClassState" NOT NULL,
+    generation integer DEFAULT 0 NOT NULL,
+    imported boolean DEFAULT false NOT NULL,
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    updated_at timestamp(3) without time zone NOT NULL,
+    marker_key text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.classes_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.classes_id_seq OWNED BY public.classes.id;
+
+
+CREATE TABLE public.clusters (
+    id text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    host text NOT NULL COLLATE pg_catalog."C",
+    port integer DEFAULT 8006 NOT NULL,
+    configured boolean DEFAULT true NOT NULL,
+    pve_name text COLLATE pg_catalog."C",
+    version text COLLATE pg_catalog."C",
+    quorate boolean,
+    certificate_expires_at timestamp(3) without time zone,
+    identity text COLLATE pg_catalog."C",
+    trust text COLLATE pg_catalog."C",
+    first_use text COLLATE pg_catalog."C",
+    scan_findings text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C",
+    last_vmids text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    paused boolean DEFAULT false NOT NULL,
+    paused_at timestamp(3) without time zone,
+    paused_by text COLLATE pg_catalog."C",
+    status public."ClusterStatus" DEFAULT 'NEVER_SCANNED'::public."ClusterStatus" NOT NULL,
+    status_since timestamp(3) without time zone,
+    last_scan_started_at timestamp(3) without time zone,
+    last_scan_at timestamp(3) without time zone,
+    last_error_at timestamp(3) without time zone,
+    last_error_code text COLLATE pg_catalog."C",
+    last_error_message text COLLATE pg_catalog."C",
+    measures jsonb DEFAULT '{}'::jsonb NOT NULL,
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    updated_at timestamp(3) without time zone NOT NULL,
+    pin_expires_at timestamp(3) without time zone,
+    reference_host text COLLATE pg_catalog."C",
+    token_expires_at timestamp(3) without time zone,
+    file_policy text COLLATE pg_catalog."C",
+    namesakes text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C",
+    used_aliases text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C",
+    scan_interval_seconds integer,
+    removed boolean DEFAULT false NOT NULL,
+    due_work text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C"
+);
+
+
+CREATE TABLE public.families (
+    id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    spec text NOT NULL COLLATE pg_catalog."C",
+    from_file boolean DEFAULT false NOT NULL,
+    dormant boolean DEFAULT false NOT NULL,
+    priority integer DEFAULT 0 NOT NULL,
+    warnings text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    updated_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.families_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.families_id_seq OWNED BY public.families.id;
+
+
+CREATE TABLE public.family_channels (
+    id integer NOT NULL,
+    family_id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    version_id integer,
+    moved_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.family_channels_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.family_channels_id_seq OWNED BY public.family_channels.id;
+
+
+CREATE TABLE public.family_versions (
+    id integer NOT NULL,
+    family_id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    builds text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    first_seen_at timestamp(3) without time zone NOT NULL,
+    ready_since timestamp(3) without time zone,
+    retired_at timestamp(3) without time zone,
+    kept_by_rules text COLLATE pg_catalog."C",
+    revoked_by_admin boolean DEFAULT false NOT NULL,
+    revoked_from timestamp(3) without time zone,
+    revokes_later boolean DEFAULT false NOT NULL,
+    revoked_reason text COLLATE pg_catalog."C",
+    revoked_by text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.family_versions_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.family_versions_id_seq OWNED BY public.family_versions.id;
+
+
+CREATE TABLE public.hub_events (
+    id integer NOT NULL,
+    at timestamp(3) without time zone NOT NULL,
+    kind public."HubEventKind" NOT NULL,
+    cluster_id text COLLATE pg_catalog."C",
+    run_id integer,
+    outcome public."RunOutcome",
+    code text COLLATE pg_catalog."C",
+    message text COLLATE pg_catalog."C",
+    family text COLLATE pg_catalog."C",
+    version text COLLATE pg_catalog."C",
+    channel text COLLATE pg_catalog."C",
+    problem text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.hub_events_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.hub_events_id_seq OWNED BY public.hub_events.id;
+
+
+CREATE TABLE public.idempotent_results (
+    key text NOT NULL COLLATE pg_catalog."C",
+    mutation text NOT NULL COLLATE pg_catalog."C",
+    input_hash text NOT NULL COLLATE pg_catalog."C",
+    result text NOT NULL COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL
+);
+
+
+CREATE TABLE public.image_builds (
+    id integer NOT NULL,
+    token text NOT NULL COLLATE pg_catalog."C",
+    family text NOT NULL COLLATE pg_catalog."C",
+    version text NOT NULL COLLATE pg_catalog."C",
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    run_id integer,
+    state public."ImageBuildState" DEFAULT 'BUILDING'::public."ImageBuildState" NOT NULL,
+    origin text NOT NULL COLLATE pg_catalog."C",
+    url text NOT NULL COLLATE pg_catalog."C",
+    digest text NOT NULL COLLATE pg_catalog."C",
+    upstream_version text COLLATE pg_catalog."C",
+    published_at timestamp(3) without time zone,
+    verification public."ImageVerification" NOT NULL,
+    key_fingerprint text COLLATE pg_catalog."C",
+    signed_at timestamp(3) without time zone,
+    recipe_hash text NOT NULL COLLATE pg_catalog."C",
+    boot_test public."BootTestResult",
+    build_id text COLLATE pg_catalog."C",
+    plan text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    progress text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    error_code text COLLATE pg_catalog."C",
+    error_message text COLLATE pg_catalog."C",
+    started_at timestamp(3) without time zone NOT NULL,
+    finished_at timestamp(3) without time zone
+);
+
+
+CREATE SEQUENCE public.image_builds_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.image_builds_id_seq OWNED BY public.image_builds.id;
+
+
+CREATE TABLE public.leases (
+    name text NOT NULL COLLATE pg_catalog."C",
+    owner text NOT NULL COLLATE pg_catalog."C",
+    fence integer DEFAULT 0 NOT NULL,
+    expires_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE TABLE public.leftover_guests (
+    id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    vmid integer NOT NULL,
+    kind public."GuestKind" NOT NULL,
+    node text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    role public."LeftoverGuestRole" NOT NULL,
+    state public."LeftoverGuestState" NOT NULL,
+    class_id integer,
+    number integer,
+    base_vmid integer,
+    half_made boolean DEFAULT false NOT NULL,
+    reason_code text COLLATE pg_catalog."C",
+    reason text COLLATE pg_catalog."C",
+    since timestamp(3) without time zone NOT NULL,
+    last_checked_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.leftover_guests_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.leftover_guests_id_seq OWNED BY public.leftover_guests.id;
+
+
+CREATE TABLE public.link_states (
+    from_id text NOT NULL COLLATE pg_catalog."C",
+    to_id text NOT NULL COLLATE pg_catalog."C",
+    file_rules text COLLATE pg_catalog."C",
+    edited_rules text COLLATE pg_catalog."C",
+    paused_at timestamp(3) without time zone,
+    last_scheduled_at timestamp(3) without time zone
+);
+
+
+CREATE TABLE public.nodes (
+    id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    state public."NodeState" DEFAULT 'UNKNOWN'::public."NodeState" NOT NULL,
+    version text COLLATE pg_catalog."C",
+    cpus integer,
+    memory_total bigint,
+    guests integer,
+    last_error_code text COLLATE pg_catalog."C",
+    last_error_message text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.nodes_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.nodes_id_seq OWNED BY public.nodes.id;
+
+
+CREATE TABLE public.pending_original_removals (
+    template_id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    generation text NOT NULL COLLATE pg_catalog."C",
+    since timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE TABLE public.pending_removals (
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    vmid integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    node text NOT NULL COLLATE pg_catalog."C",
+    cause text NOT NULL COLLATE pg_catalog."C",
+    basis text NOT NULL COLLATE pg_catalog."C",
+    approved_basis text COLLATE pg_catalog."C",
+    passed_gate boolean NOT NULL,
+    needs_approval boolean NOT NULL,
+    reason_code text COLLATE pg_catalog."C",
+    reason text COLLATE pg_catalog."C"
+);
+
+
+CREATE TABLE public.plan_blockers (
+    id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    template_id integer,
+    subject public."BlockerSubject" NOT NULL,
+    node text COLLATE pg_catalog."C",
+    link_to text COLLATE pg_catalog."C",
+    kind public."BlockerKind" NOT NULL,
+    code text NOT NULL COLLATE pg_catalog."C",
+    message text NOT NULL COLLATE pg_catalog."C",
+    cause text COLLATE pg_catalog."C",
+    basis text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.plan_blockers_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.plan_blockers_id_seq OWNED BY public.plan_blockers.id;
+
+
+CREATE TABLE public.problem_records (
+    key text NOT NULL COLLATE pg_catalog."C",
+    cluster_id text COLLATE pg_catalog."C",
+    since timestamp(3) without time zone NOT NULL,
+    severity public."ProblemSeverity" NOT NULL,
+    nodes text NOT NULL COLLATE pg_catalog."C",
+    details text NOT NULL COLLATE pg_catalog."C",
+    announced boolean NOT NULL,
+    announce_at timestamp(3) without time zone,
+    acknowledged boolean NOT NULL,
+    acknowledged_until timestamp(3) without time zone,
+    cleared boolean DEFAULT false NOT NULL
+);
+
+
+CREATE TABLE public.recovery_states (
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    database_id text NOT NULL COLLATE pg_catalog."C",
+    builds text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C"
+);
+
+
+CREATE TABLE public.replication_policies (
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    policy text NOT NULL COLLATE pg_catalog."C",
+    updated_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE TABLE public.replication_runs (
+    id integer NOT NULL,
+    kind public."RunKind" DEFAULT 'REPLICATION'::public."RunKind" NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    trigger public."RunTrigger" NOT NULL,
+    status public."RunStatus" DEFAULT 'QUEUED'::public."RunStatus" NOT NULL,
+    outcome public."RunOutcome",
+    request text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    class_id integer,
+    family text COLLATE pg_catalog."C",
+    idempotency_key text COLLATE pg_catalog."C",
+    steps_total integer DEFAULT 0 NOT NULL,
+    steps_done integer DEFAULT 0 NOT NULL,
+    steps_failed integer DEFAULT 0 NOT NULL,
+    bytes_total bigint DEFAULT 0 NOT NULL,
+    bytes_done bigint DEFAULT 0 NOT NULL,
+    overlap_bytes bigint DEFAULT 0 NOT NULL,
+    bytes_per_second double precision,
+    progress_at timestamp(3) without time zone,
+    error_code text COLLATE pg_catalog."C",
+    error_message text COLLATE pg_catalog."C",
+    cancel_requested_at timestamp(3) without time zone,
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    started_at timestamp(3) without time zone,
+    finished_at timestamp(3) without time zone,
+    updated_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.replication_runs_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.replication_runs_id_seq OWNED BY public.replication_runs.id;
+
+
+CREATE TABLE public.replication_steps (
+    id integer NOT NULL,
+    run_id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    kind public."StepKind" DEFAULT 'REPLICA'::public."StepKind" NOT NULL,
+    guest_kind public."GuestKind" DEFAULT 'QEMU'::public."GuestKind" NOT NULL,
+    phase public."StepPhase" DEFAULT 'PLANNED'::public."StepPhase" NOT NULL,
+    source_vmid integer NOT NULL,
+    source_node text COLLATE pg_catalog."C",
+    source_generation text COLLATE pg_catalog."C",
+    clone_source_vmid integer,
+    clone_source_node text COLLATE pg_catalog."C",
+    target_node text NOT NULL COLLATE pg_catalog."C",
+    target_storage text COLLATE pg_catalog."C",
+    method text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    vmid integer,
+    remote_cluster_id text COLLATE pg_catalog."C",
+    remote_node text COLLATE pg_catalog."C",
+    remote_vmid integer,
+    remote_upid text COLLATE pg_catalog."C",
+    token text NOT NULL COLLATE pg_catalog."C",
+    upid text COLLATE pg_catalog."C",
+    class_id integer,
+    replaces_vmid integer,
+    parameters text DEFAULT '{}'::text NOT NULL COLLATE pg_catalog."C",
+    basis text COLLATE pg_catalog."C",
+    rejected_at timestamp(3) without time zone,
+    attempts integer DEFAULT 0 NOT NULL,
+    not_before timestamp(3) without time zone,
+    bytes_total bigint DEFAULT 0 NOT NULL,
+    bytes_done bigint DEFAULT 0 NOT NULL,
+    bytes_per_second double precision,
+    progress_at timestamp(3) without time zone,
+    error_code text COLLATE pg_catalog."C",
+    error_message text COLLATE pg_catalog."C",
+    error_detail text COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    started_at timestamp(3) without time zone,
+    finished_at timestamp(3) without time zone,
+    updated_at timestamp(3) without time zone NOT NULL,
+    error_cause text COLLATE pg_catalog."C",
+    waiting_for text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.replication_steps_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.replication_steps_id_seq OWNED BY public.replication_steps.id;
+
+
+CREATE TABLE public.revoked_builds (
+    build_id text NOT NULL COLLATE pg_catalog."C",
+    machine_id text COLLATE pg_catalog."C",
+    revoked_from timestamp(3) without time zone,
+    revokes_later boolean DEFAULT false NOT NULL,
+    unrevoked_at timestamp(3) without time zone
+);
+
+
+CREATE TABLE public.revoked_sessions (
+    id text NOT NULL COLLATE pg_catalog."C",
+    expires_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE TABLE public.servers (
+    owner text NOT NULL COLLATE pg_catalog."C",
+    cluster_ids text NOT NULL COLLATE pg_catalog."C",
+    families text DEFAULT '[]'::text NOT NULL COLLATE pg_catalog."C",
+    started_at timestamp(3) without time zone NOT NULL,
+    expires_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE TABLE public.stage_failures (
+    stage text NOT NULL COLLATE pg_catalog."C",
+    failures integer NOT NULL
+);
+
+
+CREATE TABLE public.storages (
+    id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    node text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    type text NOT NULL COLLATE pg_catalog."C",
+    shared boolean NOT NULL,
+    content text NOT NULL COLLATE pg_catalog."C",
+    active boolean NOT NULL,
+    enabled boolean NOT NULL
+);
+
+
+CREATE SEQUENCE public.storages_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.storages_id_seq OWNED BY public.storages.id;
+
+
+CREATE TABLE public.template_changes (
+    id integer NOT NULL,
+    at timestamp(3) without time zone NOT NULL,
+    kind public."ChangeKind" NOT NULL,
+    template_id integer,
+    cluster_id text COLLATE pg_catalog."C",
+    vmid integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    node text COLLATE pg_catalog."C",
+    from_node text COLLATE pg_catalog."C",
+    run_id integer,
+    detail text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.template_changes_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.template_changes_id_seq OWNED BY public.template_changes.id;
+
+
+CREATE TABLE public.templates (
+    id integer NOT NULL,
+    name text NOT NULL COLLATE pg_catalog."C",
+    assigned_name text COLLATE pg_catalog."C",
+    proxmox_vmid integer NOT NULL,
+    cluster_ip text COLLATE pg_catalog."C",
+    cluster_id text COLLATE pg_catalog."C",
+    node text COLLATE pg_catalog."C",
+    kind public."GuestKind" DEFAULT 'QEMU'::public."GuestKind" NOT NULL,
+    state public."TemplateState" DEFAULT 'PRESENT'::public."TemplateState" NOT NULL,
+    is_replica boolean DEFAULT false NOT NULL,
+    source_vmid integer,
+    source_node text COLLATE pg_catalog."C",
+    source_cluster_id text COLLATE pg_catalog."C",
+    is_class_template boolean DEFAULT false NOT NULL,
+    class_id integer,
+    original_template_id integer,
+    created_by text COLLATE pg_catalog."C",
+    generation text COLLATE pg_catalog."C",
+    machine_id text COLLATE pg_catalog."C",
+    source_generation text COLLATE pg_catalog."C",
+    build_id text COLLATE pg_catalog."C",
+    integrity public."Integrity" DEFAULT 'VERIFIED'::public."Integrity" NOT NULL,
+    integrity_detail text COLLATE pg_catalog."C",
+    settings_baseline text COLLATE pg_catalog."C",
+    compared_settings text COLLATE pg_catalog."C",
+    visible_digest text COLLATE pg_catalog."C",
+    password_changed_at timestamp(3) without time zone,
+    config_digest text COLLATE pg_catalog."C",
+    disk_bytes bigint,
+    storage_names text COLLATE pg_catalog."C",
+    on_shared_storage boolean,
+    linked_clones boolean,
+    cores integer,
+    memory_bytes bigint,
+    os_type text COLLATE pg_catalog."C",
+    tags text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    pool text COLLATE pg_catalog."C",
+    imported boolean DEFAULT false NOT NULL,
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    updated_at timestamp(3) without time zone NOT NULL,
+    last_verified_at timestamp(3) without time zone,
+    missing_since timestamp(3) without time zone,
+    reopened_at timestamp(3) without time zone,
+    copied_at timestamp(3) without time zone,
+    disk_created_at timestamp(3) without time zone,
+    built_at timestamp(3) without time zone,
+    version_id integer,
+    integrity_code public."IntegrityCode",
+    edit_decision public."EditDecision",
+    original_baseline text COLLATE pg_catalog."C",
+    proxmox_name text GENERATED ALWAYS AS (COALESCE(assigned_name, name)) STORED NOT NULL COLLATE pg_catalog."C",
+    clone_storage_names text COLLATE pg_catalog."C"
+);
+
+
+CREATE SEQUENCE public.templates_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.templates_id_seq OWNED BY public.templates.id;
+
+
+CREATE TABLE public.version_clones (
+    version_id integer NOT NULL,
+    cluster_id text NOT NULL COLLATE pg_catalog."C",
+    vmid integer NOT NULL,
+    node text NOT NULL COLLATE pg_catalog."C",
+    name text NOT NULL COLLATE pg_catalog."C",
+    linked boolean NOT NULL
+);
+
+
+CREATE TABLE public.webhook_deliveries (
+    id integer NOT NULL,
+    webhook_id integer NOT NULL,
+    change_id integer NOT NULL,
+    event_id integer DEFAULT 0 NOT NULL,
+    attempts integer DEFAULT 0 NOT NULL,
+    not_before timestamp(3) without time zone,
+    delivered_at timestamp(3) without time zone,
+    failed_at timestamp(3) without time zone,
+    last_status integer,
+    last_error text COLLATE pg_catalog."C",
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL
+);
+
+
+CREATE SEQUENCE public.webhook_deliveries_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.webhook_deliveries_id_seq OWNED BY public.webhook_deliveries.id;
+
+
+CREATE TABLE public.webhooks (
+    id integer NOT NULL,
+    url text NOT NULL COLLATE pg_catalog."C",
+    format public."WebhookFormat" DEFAULT 'JSON'::public."WebhookFormat" NOT NULL,
+    secret text NOT NULL COLLATE pg_catalog."C",
+    kinds text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    events text DEFAULT ''::text NOT NULL COLLATE pg_catalog."C",
+    cluster_id text COLLATE pg_catalog."C",
+    active boolean DEFAULT true NOT NULL,
+    cursor integer DEFAULT 0 NOT NULL,
+    event_cursor integer DEFAULT 0 NOT NULL,
+    created_at timestamp(3) without time zone DEFAULT CURRENT_TIMESTAMP NOT NULL,
+    updated_at timestamp(3) without time zone NOT NULL
+);
+
+
+CREATE SEQUENCE public.webhooks_id_seq
+    AS integer
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1;
+
+
+ALTER SEQUENCE public.webhooks_id_seq OWNED BY public.webhooks.id;
+
+
+ALTER TABLE ONLY public.api_tokens ALTER COLUMN id SET DEFAULT nextval('public.api_tokens_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.audit_events ALTER COLUMN id SET DEFAULT nextval('public.audit_events_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.channel_moves ALTER COLUMN id SET DEFAULT nextval('public.channel_moves_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.class_machines ALTER COLUMN id SET DEFAULT nextval('public.class_machines_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.classes ALTER COLUMN id SET DEFAULT nextval('public.classes_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.families ALTER COLUMN id SET DEFAULT nextval('public.families_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.family_channels ALTER COLUMN id SET DEFAULT nextval('public.family_channels_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.family_versions ALTER COLUMN id SET DEFAULT nextval('public.family_versions_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.hub_events ALTER COLUMN id SET DEFAULT nextval('public.hub_events_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.image_builds ALTER COLUMN id SET DEFAULT nextval('public.image_builds_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.leftover_guests ALTER COLUMN id SET DEFAULT nextval('public.leftover_guests_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.nodes ALTER COLUMN id SET DEFAULT nextval('public.nodes_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.plan_blockers ALTER COLUMN id SET DEFAULT nextval('public.plan_blockers_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.replication_runs ALTER COLUMN id SET DEFAULT nextval('public.replication_runs_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.replication_steps ALTER COLUMN id SET DEFAULT nextval('public.replication_steps_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.storages ALTER COLUMN id SET DEFAULT nextval('public.storages_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.template_changes ALTER COLUMN id SET DEFAULT nextval('public.template_changes_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.templates ALTER COLUMN id SET DEFAULT nextval('public.templates_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.webhook_deliveries ALTER COLUMN id SET DEFAULT nextval('public.webhook_deliveries_id_seq'::regclass);
+
+
+ALTER TABLE ONLY public.webhooks ALTER COLUMN id SET DEFAULT nextval('public.webhooks_id_seq'::regclass);
+
+
+INSERT INTO public._prisma_migrations VALUES ('8bc8af69-bcab-49d3-bd40-654c01305508', 'e303644530809e914b3e5f5034626209621ce1accceebda4a7ea5adf21374a67', '2026-12-30 21:16:11.939189', '20261227000000_initial', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('d83cdfb3-18ae-4c5a-8e7d-617c9d827119', 'ed4309ff477d524df290ed3cfbb6e1836b5cdd8286bb05f50a3f0d5bcf4624c4', '2026-12-30 21:16:11.939189', '20261227000001_after_0_3_0', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('5240a3b5-4628-4b5d-97af-64b75d2cd5a1', '4f993337f766072b295ce3ba5e68414ffe6395e652906e91ea46aab36dac31b8', '2026-12-30 21:16:11.939189', '20261227000002_plan_blockers', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('956b084d-b0bc-498c-ab69-4fb3fdd4c00f', '04d0b0e409aa70c61e8485badcbe9bf798dc71b181d07c4775f929c58900a7b4', '2026-12-30 21:16:11.939189', '20261227000003_compared_settings', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('0bd5c540-6d12-4e5c-9bbb-b379e3dedb15', '89508f5cbdc4b52cd4e060db7c6fdb25d5bf3b27b15a4446b7e9a9a1bb0d82ba', '2026-12-30 21:16:11.939189', '20261227000004_facts', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('bad0ed70-1e5b-4c90-a374-da46b2e91854', '4c92c4e9587638f0e460c99bdf5a0f6cdb5ad16e56ff03b111b3a3059acd1c77', '2026-12-30 21:16:11.939189', '20261227000005_revoked_builds', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('856192a0-b94b-45c3-9343-56b7eddff884', '8a3639f713b0607c6488741a71d435b75c0a7fcb3cbdcfb3dcdc8e1d55b69419', '2026-12-30 21:16:11.939189', '20261227000006_blocked_runs', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('82813dae-6ac2-4ffd-a4e6-98a8e67577bd', '3ad0728c6fc75a6fd64ea8162030ff36e056b1ae2d852db583b85b194496e5b6', '2026-12-30 21:16:11.939189', '20261227000006_class_keys', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('3aaf333f-2397-45ac-ba84-360db6c92d94', '9b2e3182d49bda952712fc62f2a6609237bbbe7858c746c3975e5fae0b40277c', '2026-12-30 21:16:11.939189', '20261227000006_cleared_problems', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('b0cf9e76-aafe-43f2-9f65-04cc546dbfb3', '89fc5efd76842b8f8b678144512dc74a1f9f71ad7cbeda4829a43763c82a77cb', '2026-12-30 21:16:11.939189', '20261228000000_proxmox_name', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('e2c4577f-f7cb-4b93-9fa2-fca81dc6dd3c', '4acd784ec2be1be5644ac0dc57d25894461755ace442e42b62927c1239186820', '2026-12-30 21:16:11.939189', '20261228000001_change_kinds', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('918d04e2-1920-418d-9139-c10a581fffdd', '70f0e3883c0e145fd3b64589a5b0f52bf496587eb71ed65e6a85eb4f7d2254e7', '2026-12-30 21:16:11.939189', '20261228000002_gotify', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('492548f9-cc24-4931-8372-7db39970ceab', 'dc13636028330b19d04f8b4459f16ec7f0a6c0fb12e595c21407fc7a10c131f8', '2026-12-30 21:16:11.939189', '20261229000000_version_machines', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('c1d033de-34cb-43e1-a5dc-c6ec68ebb4fc', 'ad0220f69b8d5d19ba887574a962155293a5f490ec78ecf96f36325634171157', '2026-12-30 21:16:11.939189', '20261229000005_restored', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('d8eea30d-7d17-45c2-885c-fe110f911ea3', '3333aa43fb04ad5bf0e4b8ba3afdf0d85cbd2f4c6c2ee76c0c01d33f706c817f', '2026-12-30 21:16:11.939189', '20261229070201_scan_interval', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('ad2adbba-9872-4638-8dd1-6d86d945360e', '4a33596ed8c4a848a72ad84ec21137d4b9f14c98de1eff2bd4e943a8c84b0759', '2026-12-30 21:16:11.939189', '20261229071002_stage_failures', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('eb23dfd0-7f8b-45ff-ace7-c262d3f19ec4', 'd3d538096aec4849b16c190b468d2dcb98bd77cbc7879547ffb9f93d7be5be5d', '2026-12-30 21:16:11.939189', '20261229104313_clone_storages', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('635b5afb-1c85-4e11-9db0-bb5e2990cfaa', '7386d05b70a1797984c9e3fff20ad766efb9cc0ed5d0eb7e1495e626af85a63d', '2026-12-30 21:16:11.939189', '20261229104427_removed_clusters', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('fc96da5d-c09d-43de-92f4-55e4fc93c5fe', '2e681d222a54836be44eb5e250182db77d514587aa9521a7280d8236722ec1b7', '2026-12-30 21:16:11.939189', '20261229104500_merge_same_names', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('16beff9f-4dd5-493f-bb7a-6cb1bebae113', '7c32e17f9a942f003b1ca02e60bfee7fbad42e21a46a5e87a41fe3f6d8dffaf1', '2026-12-30 21:16:11.939189', '20261230012335_step_waiting_for', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+INSERT INTO public._prisma_migrations VALUES ('c5d64cd4-770b-4ed1-87bf-94ea342867e4', '0422699319ee4a072a4e12ecfb5e94a4d9965e5057f4ed3e070a0495a0479424', '2026-12-30 21:16:11.939189', '20261230051023_cluster_due_work', NULL, NULL, '2026-12-30 21:16:11.939189', 1);
+
+
+INSERT INTO public.api_tokens VALUES (1, 'ci', 'OPERATOR', '["lab"]', '60c508dd5cf84c22ea777e8f9f541cd1ae09d01deae1dbe99ea2ed38422431b9', '2026-12-30 21:25:45.824', '2026-12-31 21:25:45.824', NULL, NULL, NULL);
+
+
+INSERT INTO public.applied_tags VALUES ('edge', 90010, 'bb2636afd6ef78f2', NULL, '', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('lab', 90012, '2166bc3a19499a11', NULL, '', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('lab', 90013, '1b178cf9273953a6', NULL, '', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('lab', 90014, '137df007905a7c3e', NULL, 'revoked-d06a5688-myan8zlr', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('edge', 90009, 'd33543ee6e3e7e7f', NULL, '', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('lab', 90008, '1d724fa24bebc0cf', NULL, '', 0, NULL, NULL, NULL, NULL);
+INSERT INTO public.applied_tags VALUES ('lab', 90018, '349a0b0d3ae0003e', NULL, '', 0, NULL, NULL, NULL, NULL);
+
+
+INSERT INTO public.audit_events VALUES (1, '2026-12-30 21:16:11.855', 'command line', NULL, 'ADMIN', NULL, 'createWebhook', '{"secret":"***","url":"http://127.0.0.1:40397/***"}', NULL, false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (2, '2026-12-30 21:16:46.855', 'command line', NULL, 'ADMIN', NULL, 'buildFamily', '{"family":"debian"}', 'family debian', false, 'DONE', NULL, 3, 1);
+INSERT INTO public.audit_events VALUES (3, '2026-12-30 21:19:06.855', 'command line', NULL, 'ADMIN', NULL, 'replicate', '{"dryRun":false,"retry":false}', NULL, false, 'DONE', NULL, 6, 1);
+INSERT INTO public.audit_events VALUES (4, '2026-12-30 21:19:26.855', 'command line', NULL, 'ADMIN', NULL, 'promoteVersion', '{"channel":"stable","family":"debian","version":"20261230.1"}', 'family debian, channel stable, version 20261230.1', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (5, '2026-12-30 21:19:41.855', 'command line', NULL, 'ADMIN', NULL, 'buildFamily', '{"family":"debian"}', 'family debian', false, 'DONE', NULL, 10, 1);
+INSERT INTO public.audit_events VALUES (6, '2026-12-30 21:22:06.855', 'command line', NULL, 'ADMIN', NULL, 'replicate', '{"dryRun":false,"retry":false}', NULL, false, 'DONE', NULL, 13, 1);
+INSERT INTO public.audit_events VALUES (7, '2026-12-30 21:22:21.855', 'command line', NULL, 'ADMIN', NULL, 'promoteVersion', '{"channel":"stable","family":"debian","version":"20261230.2"}', 'family debian, channel stable, version 20261230.2', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (8, '2026-12-30 21:22:41.855', 'command line', NULL, 'ADMIN', NULL, 'buildFamily', '{"family":"debian"}', 'family debian', false, 'DONE', NULL, 17, 1);
+INSERT INTO public.audit_events VALUES (9, '2026-12-30 21:25:06.855', 'command line', NULL, 'ADMIN', NULL, 'replicate', '{"dryRun":false,"retry":false}', NULL, false, 'DONE', NULL, 20, 1);
+INSERT INTO public.audit_events VALUES (10, '2026-12-30 21:25:21.855', 'command line', NULL, 'ADMIN', NULL, 'revokeVersion', '{"family":"debian","reason":"Vulnerable","version":"20261230.3"}', 'family debian, version 20261230.3', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (11, '2026-12-30 21:25:45.824', 'command line', NULL, 'ADMIN', NULL, 'createToken', '{"clusterIds":["lab"],"expiresAt":"2026-12-31T21:25:45.824Z","name":"ci","role":"OPERATOR"}', 'ci', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (12, '2026-12-30 21:25:45.824', 'command line', NULL, 'ADMIN', NULL, 'setReplicationPolicy', '{"clusterId":"lab","dryRun":false,"policy":{"reservePercent":5}}', 'cluster lab', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (13, '2026-12-30 21:25:45.824', 'command line', NULL, 'ADMIN', NULL, 'createClass', '{"clusterId":"lab","dryRun":false,"name":"Linux","roster":"Ada\nBen","source":"debian@stable"}', 'Linux, cluster lab', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (14, '2026-12-30 21:25:45.824', 'command line', NULL, 'ADMIN', NULL, 'deployClass', '{"dryRun":false,"id":"1","idempotencyKey":"deployment"}', 'class 1', false, 'DONE', NULL, 24, 1);
+INSERT INTO public.audit_events VALUES (15, '2026-12-30 21:26:05.824', 'command line', NULL, 'ADMIN', NULL, 'acknowledgeProblem', '{"key":"lab/removals/IN_GRACE_PERIOD/90014"}', 'problem lab/removals/IN_GRACE_PERIOD/90014', false, 'DONE', NULL, NULL, 1);
+INSERT INTO public.audit_events VALUES (16, '2026-12-30 21:26:05.824', 'command line', NULL, 'ADMIN', NULL, 'buildFamily', '{"family":"debian"}', 'family debian', false, 'DONE', NULL, 25, 1);
+
+
+INSERT INTO public.changed_rows VALUES ('Feed', 'f5e524a0ab32', NULL, '0');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '3', 'lab', '900');
+INSERT INTO public.changed_rows VALUES ('Template', '1', 'lab', '747');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '5', 'lab', '900');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '1', 'lab', '747');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '2', 'lab', '747');
+INSERT INTO public.changed_rows VALUES ('Template', '2', 'lab', '757');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '2', 'edge', '776');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '1', 'lab', '798');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '3', 'lab', '798');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '2', 'lab', '817');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '4', 'lab', '817');
+INSERT INTO public.changed_rows VALUES ('Template', '3', 'lab', '818');
+INSERT INTO public.changed_rows VALUES ('Template', '4', 'lab', '818');
+INSERT INTO public.changed_rows VALUES ('Family', '1', NULL, '819');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '1', 'lab', '825');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '3', 'lab', '903');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '4', 'lab', '984');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '6', 'lab', '984');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '5', 'lab', '991');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '7', 'edge', '991');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '4', 'lab', '1018');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '5', 'edge', '1022');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '7', 'edge', '1051');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '6', 'lab', '1055');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '8', 'lab', '1119');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '8', 'lab', '1119');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '7', 'lab', '1121');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '9', 'lab', '1121');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '6', 'edge', '1124');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '8', 'edge', '1142');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '9', 'lab', '1143');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '10', 'lab', '1298');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '11', 'lab', '1306');
+INSERT INTO public.changed_rows VALUES ('Template', '9', 'lab', '1517');
+INSERT INTO public.changed_rows VALUES ('Template', '8', 'lab', '1517');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '24', 'lab', '1891');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '23', 'lab', '1896');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '27', 'lab', '1906');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '26', 'lab', '1909');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '25', 'lab', '1919');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '24', 'lab', '1920');
+INSERT INTO public.changed_rows VALUES ('Placements', 'edge', 'edge', '1810');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '22', 'edge', '1815');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '27', 'lab', '1891');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '17', 'lab', '1638');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '18', 'lab', '1645');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '28', 'lab', '1896');
+INSERT INTO public.changed_rows VALUES ('Template', '21', 'lab', '1927');
+INSERT INTO public.changed_rows VALUES ('Template', '22', 'lab', '1927');
+INSERT INTO public.changed_rows VALUES ('Family', '2', NULL, '2003');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '29', 'lab', '2006');
+INSERT INTO public.changed_rows VALUES ('Cluster', 'lab', 'lab', '2009');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '30', 'lab', '2022');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '10', 'edge', '1124');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '11', 'lab', '1221');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '12', 'lab', '1298');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '11', 'lab', '1363');
+INSERT INTO public.changed_rows VALUES ('Template', '7', 'edge', '1384');
+INSERT INTO public.changed_rows VALUES ('Template', '10', 'edge', '1509');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '19', 'lab', '1697');
+INSERT INTO public.changed_rows VALUES ('Template', '12', 'lab', '1697');
+INSERT INTO public.changed_rows VALUES ('Template', '11', 'lab', '1781');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '28', 'lab', '1990');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '25', 'lab', '1993');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '13', 'edge', '1306');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '12', 'edge', '1339');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '14', 'edge', '1391');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '13', 'lab', '1392');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '17', 'lab', '1464');
+INSERT INTO public.changed_rows VALUES ('Template', '16', 'lab', '1517');
+INSERT INTO public.changed_rows VALUES ('Template', '13', 'edge', '1787');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '25', 'lab', '1806');
+INSERT INTO public.changed_rows VALUES ('Placements', 'lab', 'lab', '1996');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '10', 'lab', '1224');
+INSERT INTO public.changed_rows VALUES ('Template', '5', 'lab', '1342');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '12', 'lab', '1357');
+INSERT INTO public.changed_rows VALUES ('Template', '6', 'lab', '1357');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '14', 'lab', '1357');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '14', 'lab', '1460');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '16', 'lab', '1460');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '15', 'lab', '1464');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '15', 'edge', '1498');
+INSERT INTO public.changed_rows VALUES ('Template', '15', 'lab', '1517');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '16', 'lab', '1565');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '18', 'lab', '1565');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '17', 'lab', '1568');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '21', 'lab', '1697');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '18', 'lab', '1701');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '21', 'edge', '1725');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '20', 'lab', '1729');
+INSERT INTO public.changed_rows VALUES ('Template', '17', 'lab', '1781');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '20', 'edge', '1804');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '22', 'lab', '1806');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '21', 'lab', '1832');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '29', 'lab', '1990');
+INSERT INTO public.changed_rows VALUES ('Template', '23', 'lab', '2000');
+INSERT INTO public.changed_rows VALUES ('Cluster', 'edge', 'edge', '2007');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '26', 'lab', '2019');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '9', 'lab', '1221');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '16', 'lab', '1495');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '23', 'lab', '1840');
+INSERT INTO public.changed_rows VALUES ('ReplicationStep', '13', 'edge', '1458');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '15', 'edge', '1458');
+INSERT INTO public.changed_rows VALUES ('Template', '14', 'edge', '1509');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '19', 'lab', '1638');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '20', 'edge', '1645');
+INSERT INTO public.changed_rows VALUES ('ReplicationRun', '19', 'edge', '1685');
+INSERT INTO public.changed_rows VALUES ('RevokedBuild', '137df007905a7c3e', NULL, '1740');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '22', 'lab', '1740');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '23', 'edge', '1740');
+INSERT INTO public.changed_rows VALUES ('Template', '19', 'edge', '1804');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '24', 'edge', '1804');
+INSERT INTO public.changed_rows VALUES ('Template', '18', 'lab', '1806');
+INSERT INTO public.changed_rows VALUES ('TemplateChange', '26', 'lab', '1832');
+INSERT INTO public.changed_rows VALUES ('Template', '20', 'lab', '1851');
+
+
+INSERT INTO public.channel_moves VALUES (1, 1, 'latest', '2026-12-30 21:16:36.337', NULL, NULL, NULL, '3', NULL, NULL);
+INSERT INTO public.channel_moves VALUES (2, 2, 'latest', '2026-12-30 21:18:54.199', NULL, NULL, NULL, '20261230.1', NULL, NULL);
+INSERT INTO public.channel_moves VALUES (3, 2, 'stable', '2026-12-30 21:19:26.855', 'command line', NULL, NULL, '20261230.1', NULL, '16909');
+INSERT INTO public.channel_moves VALUES (4, 2, 'latest', '2026-12-30 21:21:50.997', NULL, '20261230.1', NULL, '20261230.2', NULL, NULL);
+INSERT INTO public.channel_moves VALUES (5, 2, 'stable', '2026-12-30 21:22:21.855', 'command line', '20261230.1', '{"accepted":["3d395d60efde718d"],"excluded":[],"machines":{"3d395d60efde718d":"0e962afcc47906d6"}}', '20261230.2', NULL, '16909');
+INSERT INTO public.channel_moves VALUES (6, 2, 'latest', '2026-12-30 21:24:46.855', NULL, '20261230.2', NULL, '20261230.3', NULL, NULL);
+INSERT INTO public.channel_moves VALUES (7, 2, 'latest', '2026-12-30 21:25:21.855', NULL, '20261230.3', NULL, '20261230.2', NULL, NULL);
+
+
+INSERT INTO public.class_machines VALUES (2, 1, 'lab', 'STUDENT', 'PRESENT', 2, 10004, 'lab2', 'Linux-Ben', 'Ben', NULL, 10000, 1, true, NULL, 10004, NULL, NULL, '2026-12-30 21:16:41.759', NULL, '2026-12-30 21:25:49.412');
+INSERT INTO public.class_machines VALUES (1, 1, 'lab', 'STUDENT', 'PRESENT', 1, 10003, 'lab1', 'Linux-Ada', 'Ada', NULL, 10001, 1, true, NULL, 10003, NULL, NULL, '2026-12-30 21:16:41.759', NULL, '2026-12-30 21:25:49.789');
+INSERT INTO public.class_machines VALUES (3, 1, 'lab', 'TEACHER', 'PRESENT', NULL, 10002, 'lab1', 'Linux-teacher', NULL, NULL, NULL, 1, true, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.141', NULL, '2026-12-30 21:25:51.331');
+
+
+INSERT INTO public.classes VALUES (1, 'Linux', NULL, NULL, NULL, NULL, NULL, NULL, false, 'lab', 90008, 'debian-20261230.2', '1d724fa24bebc0cf', NULL, NULL, '', 10000, 10099, '<class>-<student>', '', '{"students":2,"teacherMachine":true,"start":false,"allowFullClones":false,"teacherOnly":false}', 'READY', 1, false, '2026-12-30 21:16:41.753', '2026-12-30 21:16:42.974', '33ljpyg294647q2scrwg');
+
+
+INSERT INTO public.clusters VALUES ('edge', 'edge', '127.0.2.1', 8006, true, 'edge', '9.2.11', true, NULL, NULL, NULL, '{}', '[]', '{"90000":90016}', false, NULL, NULL, 'ONLINE', '2026-12-30 21:16:13.855', '2026-12-30 21:25:41.94', '2026-12-30 21:25:41.94', NULL, NULL, NULL, '{"edge1": {"used": 2863311530, "seenAt": "2026-12-30T21:25:41.940Z"}, "edge1/data": {"total": 1099511627776, "seenAt": "2026-12-30T21:25:41.940Z", "available": 1098437885952}, "edge1/local": {"total": 107374182400, "seenAt": "2026-12-30T21:25:41.940Z", "available": 107374182400}}', '2026-12-30 21:16:12.492', '2026-12-30 21:16:45.528', NULL, NULL, NULL, NULL, '[]', '["debian-latest","debian-stable"]', 300, false, '[]');
+INSERT INTO public.clusters VALUES ('lab', 'lab', '127.0.1.1', 8006, true, 'lab', '9.2.11', true, NULL, NULL, NULL, '{}', '[]', '{"10000":10001,"90000":90021}', false, NULL, NULL, 'ONLINE', '2026-12-30 21:16:13.855', '2026-12-30 21:27:16.855', '2026-12-30 21:27:16.855', NULL, NULL, NULL, '{"lab1": {"used": 2863311530, "seenAt": "2026-12-30T21:27:16.855Z"}, "lab2": {"used": 2863311530, "seenAt": "2026-12-30T21:27:16.855Z"}, "lab1/data": {"total": 1099511627776, "seenAt": "2026-12-30T21:27:16.855Z", "available": 1097154428928}, "lab2/data": {"total": 1099511627776, "seenAt": "2026-12-30T21:27:16.855Z", "available": 1098228170752}, "lab1/local": {"total": 107374182400, "seenAt": "2026-12-30T21:27:16.855Z", "available": 107374182400}, "lab2/local": {"total": 107374182400, "seenAt": "2026-12-30T21:27:16.855Z", "available": 107374182400}}', '2026-12-30 21:16:12.492', '2026-12-30 21:16:45.559', NULL, NULL, NULL, NULL, '[]', '["debian-latest","debian-stable"]', 300, false, '[{"vmid":90019,"node":"lab2"},{"vmid":90019,"linkTo":"edge"}]');
+
+
+INSERT INTO public.families VALUES (1, 'alpine', '{"name":"alpine","originals":{"names":["alpine-*"],"tags":[],"pools":[],"vmids":[]},"version":{"from":"NAME","pattern":"alpine-(?<version>.+)","order":"NUMBER"},"latestAfterMinutes":0,"channels":"none","keep":{},"aliases":{},"removeOriginals":false,"graceDays":30}', true, false, 0, '[]', '2026-12-30 21:16:12.6', '2026-12-30 21:16:12.6');
+INSERT INTO public.families VALUES (2, 'debian', '{"name":"debian","source":{"cluster":"lab","image":"debian-13","mirror":"http://127.0.0.1:33007","diskGiB":4,"options":{"ciuser":"admin"},"packages":[],"bootTest":true,"timeoutMinutes":20},"latestAfterMinutes":0,"channels":"none","keep":{"versions":5},"aliases":{"latest":"debian-latest","stable":"debian-stable"},"removeOriginals":true,"graceDays":30}', false, false, 1000000, '[]', '2026-12-30 21:16:16.179', '2026-12-30 21:16:16.179');
+
+
+INSERT INTO public.family_channels VALUES (1, 1, 'latest', 1, '2026-12-30 21:16:36.337');
+INSERT INTO public.family_channels VALUES (3, 2, 'stable', 3, '2026-12-30 21:22:21.855');
+INSERT INTO public.family_channels VALUES (2, 2, 'latest', 3, '2026-12-30 21:25:21.855');
+
+
+INSERT INTO public.family_versions VALUES (1, 1, '3', '{"accepted":["878ba5caa05543c8"],"excluded":[]}', '2026-12-30 21:16:13.855', '2026-12-30 21:16:36.337', NULL, NULL, false, NULL, false, NULL, NULL);
+INSERT INTO public.family_versions VALUES (2, 2, '20261230.1', '{"accepted":["3d395d60efde718d"],"excluded":[],"machines":{"3d395d60efde718d":"0e962afcc47906d6"}}', '2026-12-30 21:17:59.104', '2026-12-30 21:18:54.199', NULL, '926df94610f518f6', false, NULL, false, NULL, NULL);
+INSERT INTO public.family_versions VALUES (3, 2, '20261230.2', '{"accepted":["1d724fa24bebc0cf"],"excluded":[],"machines":{"1d724fa24bebc0cf":"1afcefce839060b8"}}', '2026-12-30 21:20:51.863', '2026-12-30 21:21:50.997', NULL, '926df94610f518f6', false, NULL, false, NULL, NULL);
+INSERT INTO public.family_versions VALUES (4, 2, '20261230.3', '{"accepted":["137df007905a7c3e"],"excluded":[],"machines":{"137df007905a7c3e":"d06a5688d294f4fe"}}', '2026-12-30 21:23:50.824', '2026-12-30 21:24:46.855', '2026-12-30 21:25:21.855', '926df94610f518f6', true, '2026-12-30 21:25:21.855', false, 'Vulnerable', 'command line');
+INSERT INTO public.family_versions VALUES (5, 2, '20261230.4', '{"accepted":["ed26a21ea16e0aea"],"excluded":[],"machines":{"ed26a21ea16e0aea":"51e12f63971aa967"}}', '2026-12-30 21:27:16.654', NULL, NULL, '926df94610f518f6', false, NULL, false, NULL, NULL);
+
+
+INSERT INTO public.hub_events VALUES (1, '2026-12-30 21:16:13.855', 'VERSION_DISCOVERED', NULL, NULL, NULL, NULL, 'Version 3 of alpine was discovered', 'alpine', '3', NULL, NULL);
+INSERT INTO public.hub_events VALUES (2, '2026-12-30 21:16:36.337', 'VERSION_READY', NULL, NULL, NULL, NULL, 'Version 3 of alpine is ready', 'alpine', '3', NULL, NULL);
+INSERT INTO public.hub_events VALUES (3, '2026-12-30 21:16:36.337', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'alpine@latest now points to 3', 'alpine', '3', 'latest', NULL);
+INSERT INTO public.hub_events VALUES (4, '2026-12-30 21:16:36.855', 'RUN_FINISHED', 'lab', 1, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (5, '2026-12-30 21:17:59.104', 'RUN_FINISHED', 'lab', 3, 'SUCCEEDED', NULL, NULL, 'debian', NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (6, '2026-12-30 21:17:59.104', 'VERSION_DISCOVERED', NULL, NULL, NULL, NULL, 'Version 20261230.1 of debian was discovered', 'debian', '20261230.1', NULL, NULL);
+INSERT INTO public.hub_events VALUES (7, '2026-12-30 21:18:54.199', 'VERSION_READY', NULL, NULL, NULL, NULL, 'Version 20261230.1 of debian is ready', 'debian', '20261230.1', NULL, NULL);
+INSERT INTO public.hub_events VALUES (8, '2026-12-30 21:18:54.199', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@latest now points to 20261230.1', 'debian', '20261230.1', 'latest', NULL);
+INSERT INTO public.hub_events VALUES (9, '2026-12-30 21:18:54.199', 'RUN_FINISHED', 'lab', 4, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (10, '2026-12-30 21:19:11.91', 'RUN_FINISHED', 'edge', 7, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (11, '2026-12-30 21:19:11.91', 'RUN_FINISHED', 'lab', 6, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (12, '2026-12-30 21:19:26.855', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@stable was moved to 20261230.1 by command line', 'debian', '20261230.1', 'stable', NULL);
+INSERT INTO public.hub_events VALUES (13, '2026-12-30 21:19:30.297', 'RUN_FINISHED', 'edge', 8, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (14, '2026-12-30 21:19:30.297', 'RUN_FINISHED', 'lab', 9, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (15, '2026-12-30 21:20:51.863', 'RUN_FINISHED', 'lab', 10, 'SUCCEEDED', NULL, NULL, 'debian', NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (16, '2026-12-30 21:20:51.863', 'VERSION_DISCOVERED', NULL, NULL, NULL, NULL, 'Version 20261230.2 of debian was discovered', 'debian', '20261230.2', NULL, NULL);
+INSERT INTO public.hub_events VALUES (17, '2026-12-30 21:21:50.997', 'VERSION_READY', NULL, NULL, NULL, NULL, 'Version 20261230.2 of debian is ready', 'debian', '20261230.2', NULL, NULL);
+INSERT INTO public.hub_events VALUES (18, '2026-12-30 21:21:50.997', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@latest now points to 20261230.2', 'debian', '20261230.2', 'latest', NULL);
+INSERT INTO public.hub_events VALUES (19, '2026-12-30 21:21:53.94', 'RUN_FINISHED', 'lab', 11, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (20, '2026-12-30 21:22:11.855', 'RUN_FINISHED', 'edge', 14, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (21, '2026-12-30 21:22:11.855', 'RUN_FINISHED', 'lab', 13, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (22, '2026-12-30 21:22:21.855', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@stable was moved to 20261230.2 by command line', 'debian', '20261230.2', 'stable', NULL);
+INSERT INTO public.hub_events VALUES (23, '2026-12-30 21:22:30.273', 'RUN_FINISHED', 'lab', 16, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (24, '2026-12-30 21:22:30.273', 'RUN_FINISHED', 'edge', 15, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (25, '2026-12-30 21:23:50.824', 'RUN_FINISHED', 'lab', 17, 'SUCCEEDED', NULL, NULL, 'debian', NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (26, '2026-12-30 21:23:50.824', 'VERSION_DISCOVERED', NULL, NULL, NULL, NULL, 'Version 20261230.3 of debian was discovered', 'debian', '20261230.3', NULL, NULL);
+INSERT INTO public.hub_events VALUES (27, '2026-12-30 21:24:46.855', 'VERSION_READY', NULL, NULL, NULL, NULL, 'Version 20261230.3 of debian is ready', 'debian', '20261230.3', NULL, NULL);
+INSERT INTO public.hub_events VALUES (28, '2026-12-30 21:24:46.855', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@latest now points to 20261230.3', 'debian', '20261230.3', 'latest', NULL);
+INSERT INTO public.hub_events VALUES (29, '2026-12-30 21:24:53.824', 'RUN_FINISHED', 'lab', 18, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (30, '2026-12-30 21:25:09.824', 'RUN_FINISHED', 'edge', 21, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (31, '2026-12-30 21:25:09.824', 'RUN_FINISHED', 'lab', 20, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (32, '2026-12-30 21:25:21.855', 'VERSION_REVOKED', NULL, NULL, NULL, NULL, 'Version 20261230.3 of debian was revoked by command line: Vulnerable', 'debian', '20261230.3', NULL, NULL);
+INSERT INTO public.hub_events VALUES (33, '2026-12-30 21:25:21.855', 'CHANNEL_MOVED', NULL, NULL, NULL, NULL, 'debian@latest now points to 20261230.2', 'debian', '20261230.2', 'latest', NULL);
+INSERT INTO public.hub_events VALUES (34, '2026-12-30 21:25:30.822', 'RUN_FINISHED', 'edge', 22, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (35, '2026-12-30 21:25:33.923', 'RUN_FINISHED', 'lab', 23, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (36, '2026-12-30 21:25:51.331', 'RUN_FINISHED', 'lab', 24, 'SUCCEEDED', NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (37, '2026-12-30 21:27:16.654', 'RUN_FINISHED', 'lab', 25, 'SUCCEEDED', NULL, NULL, 'debian', NULL, NULL, NULL);
+INSERT INTO public.hub_events VALUES (38, '2026-12-30 21:27:16.654', 'VERSION_DISCOVERED', NULL, NULL, NULL, NULL, 'Version 20261230.4 of debian was discovered', 'debian', '20261230.4', NULL, NULL);
+
+
+INSERT INTO public.idempotent_results VALUES ('replication/class-1-after-0', 'submit', '289092ab6ebafb00c2444cbcac88990971fd84ea3017a73cc316bbb2e0e8a013', '[24]', '2026-12-30 21:25:45.824');
+
+
+INSERT INTO public.image_builds VALUES (1, 'bybc67ajtrsjratgffng', 'debian', '20261230.1', 'lab', 3, 'SUCCEEDED', 'debian-13', 'http://127.0.0.1:33007/trixie/20261101-2537/debian-13-genericcloud-amd64-20261101-2537.qcow2', 'sha512:829fa48e22c2c70cc3a23b3768e97962060ab8c96670687825f442f92b6b99dfa11cc892d3984acc7fe6c7ec1444738d77b33e8a28949a4a419fd7322a731585', '20261101-2537', '2026-11-01 00:00:00', 'CHECKSUM', NULL, NULL, '0ffd3748a0e11a67', 'PASSED', '3d395d60efde718d', '{"imageFile":"template-hub-debian-d7322a731585.qcow2","importStorage":"local","seedStorage":"local","diskStorage":"data","timeoutMinutes":20,"recipe":{"options":{"ostype":"l26","cpu":"x86-64-v2-AES","cores":2,"memory":2048,"scsihw":"virtio-scsi-single","net0":"virtio,bridge=vmbr0","serial0":"socket","vga":"serial0","agent":false,"ipconfig0":"ip=dhcp","ciupgrade":false,"ciuser":"admin"},"diskGiB":4,"packages":[],"bootTest":true}}', '{"vm":{"vmid":90002,"identity":"d4278732990c4a40","volume":"data:90002/vm-90002-disk-0.qcow2"},"clone":{"vmid":90003,"identity":"4fd87f764fc6ed19","startedAt":1798665416699},"hasPassedTest":true}', NULL, NULL, '2026-12-30 21:16:49.855', '2026-12-30 21:17:59.104');
+INSERT INTO public.image_builds VALUES (3, 'l9uexmuvx4yhtxj1itj7', 'debian', '20261230.3', 'lab', 17, 'SUCCEEDED', 'debian-13', 'http://127.0.0.1:33007/trixie/20261103-2537/debian-13-genericcloud-amd64-20261103-2537.qcow2', 'sha512:dfecb06ad1968aaf957a17894a9993a5c63e2df7f80859bc8597745b65d227d5b04f1d8993d00bb2e7e8dd6a813496b87806de525b5c8e2098794eb9a27489e4', '20261103-2537', '2026-11-03 00:00:00', 'CHECKSUM', NULL, NULL, '0ffd3748a0e11a67', 'PASSED', '137df007905a7c3e', '{"imageFile":"template-hub-debian-4eb9a27489e4.qcow2","importStorage":"local","seedStorage":"local","diskStorage":"data","timeoutMinutes":20,"recipe":{"options":{"ostype":"l26","cpu":"x86-64-v2-AES","cores":2,"memory":2048,"scsihw":"virtio-scsi-single","net0":"virtio,bridge=vmbr0","serial0":"socket","vga":"serial0","agent":false,"ipconfig0":"ip=dhcp","ciupgrade":false,"ciuser":"admin"},"diskGiB":4,"packages":[],"bootTest":true}}', '{"vm":{"vmid":90014,"identity":"c646949f0dceaf4f","volume":"data:90014/vm-90014-disk-0.qcow2"},"clone":{"vmid":90015,"identity":"69bf6584104d40f9","startedAt":1798665768977},"hasPassedTest":true}', NULL, NULL, '2026-12-30 21:22:41.94', '2026-12-30 21:23:50.824');
+INSERT INTO public.image_builds VALUES (4, 'por79vtbvhwrthjscncx', 'debian', '20261230.4', 'lab', 25, 'SUCCEEDED', 'debian-13', 'http://127.0.0.1:33007/trixie/20261104-2537/debian-13-genericcloud-amd64-20261104-2537.qcow2', 'sha512:6c07622d66054ea1e9a11e887610a145deff790f7f19146c1bbf33979c585be5dd63aa2bb317566029740ba7254ee9a6bfdb08e5c30fb8a1edca3b7a562f399e', '20261104-2537', '2026-11-04 00:00:00', 'CHECKSUM', NULL, NULL, '0ffd3748a0e11a67', 'PASSED', 'ed26a21ea16e0aea', '{"imageFile":"template-hub-debian-3b7a562f399e.qcow2","importStorage":"local","seedStorage":"local","diskStorage":"data","timeoutMinutes":20,"recipe":{"options":{"ostype":"l26","cpu":"x86-64-v2-AES","cores":2,"memory":2048,"scsihw":"virtio-scsi-single","net0":"virtio,bridge=vmbr0","serial0":"socket","vga":"serial0","agent":false,"ipconfig0":"ip=dhcp","ciupgrade":false,"ciuser":"admin"},"diskGiB":4,"packages":[],"bootTest":true}}', '{"vm":{"vmid":90019,"identity":"27992650d9b38d33","volume":"data:90019/vm-90019-disk-0.qcow2"},"clone":{"vmid":90020,"identity":"081a7ab210a8195b","startedAt":1798665974797.402},"hasPassedTest":true}', NULL, NULL, '2026-12-30 21:26:07.94', '2026-12-30 21:27:16.654');
+INSERT INTO public.image_builds VALUES (2, 'on1jzjnin9kkxuehmswv', 'debian', '20261230.2', 'lab', 10, 'SUCCEEDED', 'debian-13', 'http://127.0.0.1:33007/trixie/20261102-2537/debian-13-genericcloud-amd64-20261102-2537.qcow2', 'sha512:94377b774af3c6d4b7a88698004ebf32479e9c53e633418c07726dcdee6cac30e5bb6fbd793f4debf19fa820940693e51a5bace6f085afd85ee5a5c621980e12', '20261102-2537', '2026-11-02 00:00:00', 'CHECKSUM', NULL, NULL, '0ffd3748a0e11a67', 'PASSED', '1d724fa24bebc0cf', '{"imageFile":"template-hub-debian-a5c621980e12.qcow2","importStorage":"local","seedStorage":"local","diskStorage":"data","timeoutMinutes":20,"recipe":{"options":{"ostype":"l26","cpu":"x86-64-v2-AES","cores":2,"memory":2048,"scsihw":"virtio-scsi-single","net0":"virtio,bridge=vmbr0","serial0":"socket","vga":"serial0","agent":false,"ipconfig0":"ip=dhcp","ciupgrade":false,"ciuser":"admin"},"diskGiB":4,"packages":[],"bootTest":true}}', '{"vm":{"vmid":90008,"identity":"4a7dd2f7e1a763a4","volume":"data:90008/vm-90008-disk-0.qcow2"},"clone":{"vmid":90009,"identity":"e3b6bd6fdcc0d28c","startedAt":1798665589991},"hasPassedTest":true}', NULL, NULL, '2026-12-30 21:19:41.855', '2026-12-30 21:20:51.863');
+
+
+INSERT INTO public.leases VALUES ('tags/lab', 'vm/13540/urkzc7wkl4vxjstk2cio/19a8e57a89ca', 8, '1970-01-01 00:00:00');
+INSERT INTO public.leases VALUES ('families', '', 21, '1970-01-01 00:00:00');
+INSERT INTO public.leases VALUES ('replication/lab', 'vm/13540/urkzc7wkl4vxjstk2cio/19a8e57a89ca', 17, '2026-12-30 21:27:41.654');
+INSERT INTO public.leases VALUES ('tags/edge', 'vm/13540/urkzc7wkl4vxjstk2cio/19a8e57a89ca', 8, '1970-01-01 00:00:00');
+INSERT INTO public.leases VALUES ('replication/edge', 'vm/13540/urkzc7wkl4vxjstk2cio/19a8e57a89ca', 10, '1970-01-01 00:00:00');
+
+
+INSERT INTO public.link_states VALUES ('lab', 'edge', '{"paused":false,"templates":{"include":{"names":["debian*"],"tags":[],"pools":[],"vmids":[]},"exclude":{"names":[],"tags":[],"pools":[],"vmids":[]}},"storage":{},"bridge":{},"concurrency":2,"quietHours":[],"timezone":"UTC","outdated":"replace"}', NULL, NULL, NULL);
+
+
+INSERT INTO public.nodes VALUES (3, 'edge', 'edge1', 'ONLINE', '9.2.11', 8, 34359738368, 4, NULL, NULL);
+INSERT INTO public.nodes VALUES (2, 'lab', 'lab2', 'ONLINE', '9.2.11', 8, 34359738368, 7, NULL, NULL);
+INSERT INTO public.nodes VALUES (1, 'lab', 'lab1', 'ONLINE', '9.2.11', 8, 34359738368, 11, NULL, NULL);
+
+
+INSERT INTO public.pending_original_removals VALUES (17, 'debian-20261230.3', '137df007905a7c3e', '2026-12-30 21:25:21.855');
+
+
+INSERT INTO public.pending_removals VALUES ('lab', 90014, 'debian-20261230.3-revoked-90014', 'lab1', 'RETIRED_ORIGINAL', '["RETIRED_ORIGINAL",17,"137df007905a7c3e","16909",[4,"2026-12-30T21:25:21.855Z","926df94610f518f6"]]', NULL, true, false, 'IN_GRACE_PERIOD', 'Original template 90014 will be removed on 2027-01-29 because family debian has retired version 20261230.3. To keep the template, point a channel to 20261230.3, after undoing any revocation.');
+
+
+INSERT INTO public.problem_records VALUES ('lab/removals/IN_GRACE_PERIOD/90014', 'lab', '2026-12-30 21:25:29.824', 'INFO', 'lab1', '{"kind":"PENDING","code":"IN_GRACE_PERIOD","subject":"removals","vmid":90014,"title":"Removal pending","message":"debian-20261230.3-revoked-90014 (90014) on lab1 has not been removed yet: Original template 90014 will be removed on 2027-01-29 because family debian has retired version 20261230.3. To keep the template, point a channel to 20261230.3, after undoing any revocation.","commands":[]}', false, NULL, true, NULL, false);
+INSERT INTO public.problem_records VALUES ('lab/replicas/REPLICA_MISSING/90019', 'lab', '2026-12-30 21:27:16.855', 'INFO', 'lab2', '{"kind":"PENDING","code":"REPLICA_MISSING","subject":"replicas","vmid":90019,"title":"Copy missing","message":"debian-20261230.4 (90019): The node has no replica.","commands":["template-hub replicate run --cluster lab --vmid 90019"]}', false, NULL, false, NULL, false);
+
+
+INSERT INTO public.recovery_states VALUES ('edge', '16909', '[]');
+INSERT INTO public.recovery_states VALUES ('lab', '16909', '[]');
+
+
+INSERT INTO public.replication_policies VALUES ('lab', '{"paused":false,"mode":"ALL_NODES","templates":{"exclude":{"names":[],"tags":[],"pools":[],"vmids":[]}},"nodes":{"exclude":[]},"storage":{},"namePattern":"<name>-replica","limits":{"perSource":1,"perTarget":1,"perStorage":2},"quietHours":[],"timezone":"UTC","sharedStorage":"replicate","fullCloneOnly":"skip","copyFrom":"any","reservePercent":5,"sameName":"merge","outdated":"replace","orphans":"keep"}', '2026-12-30 21:25:45.824');
+
+
+INSERT INTO public.replication_runs VALUES (13, 'REPLICATION', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:22:06.855', '2026-12-30 21:22:09.94', '2026-12-30 21:22:11.855', '2026-12-30 21:16:29.476');
+INSERT INTO public.replication_runs VALUES (2, 'REPLICATION', 'edge', 'BOOT', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:11.855', '2026-12-30 21:16:13.855', '2026-12-30 21:16:13.855', '2026-12-30 21:16:14.447');
+INSERT INTO public.replication_runs VALUES (17, 'BUILD', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"sourceHash":"4145200044928fdb","force":false,"retry":false,"isAdmin":true}', NULL, 'debian', NULL, 1, 1, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:22:41.855', '2026-12-30 21:22:41.94', '2026-12-30 21:23:50.824', '2026-12-30 21:16:33.442');
+INSERT INTO public.replication_runs VALUES (24, 'CLASS_DEPLOY', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"students":2,"allowFullClones":false,"teacherMachine":true,"teacherOnly":false,"idempotencyKey":"5e7a6e5cfc00744abe677e906caaa7d4f9cc91b756816201d3f1af0e3165db57","token":"efpd4yi87356sdir4lrx"}', 1, NULL, NULL, 5, 5, 0, 12884901888, 12884901888, 0, NULL, '2026-12-30 21:25:51.331', NULL, NULL, NULL, '2026-12-30 21:25:45.824', '2026-12-30 21:25:46.855', '2026-12-30 21:25:51.331', '2026-12-30 21:16:42.962');
+INSERT INTO public.replication_runs VALUES (8, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 1, 1, 0, 4294967296, 4294967296, 0, NULL, '2026-12-30 21:19:30', NULL, NULL, NULL, '2026-12-30 21:19:26.855', '2026-12-30 21:19:27.186', '2026-12-30 21:19:30.297', '2026-12-30 21:16:23.771');
+INSERT INTO public.replication_runs VALUES (9, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 2, 0, 8589934592, 8589934592, 0, NULL, '2026-12-30 21:19:29.913', NULL, NULL, NULL, '2026-12-30 21:19:26.855', '2026-12-30 21:19:27.186', '2026-12-30 21:19:30.297', '2026-12-30 21:16:23.777');
+INSERT INTO public.replication_runs VALUES (1, 'REPLICATION', 'lab', 'BOOT', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 2, 0, 2147483648, 2147483648, 0, NULL, '2026-12-30 21:16:34.307', NULL, NULL, NULL, '2026-12-30 21:16:11.855', '2026-12-30 21:16:13.855', '2026-12-30 21:16:36.855', '2026-12-30 21:16:15.757');
+INSERT INTO public.replication_runs VALUES (3, 'BUILD', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"sourceHash":"4145200044928fdb","force":false,"retry":false,"isAdmin":true}', NULL, 'debian', NULL, 1, 1, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:46.855', '2026-12-30 21:16:47.855', '2026-12-30 21:17:59.104', '2026-12-30 21:16:17.424');
+INSERT INTO public.replication_runs VALUES (4, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 2, 0, 8589934592, 8589934592, 0, NULL, '2026-12-30 21:18:52.125', NULL, NULL, NULL, '2026-12-30 21:17:59.104', '2026-12-30 21:17:59.104', '2026-12-30 21:18:54.199', '2026-12-30 21:16:20.164');
+INSERT INTO public.replication_runs VALUES (22, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 1, 1, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:25:26.855', '2026-12-30 21:25:26.94', '2026-12-30 21:25:30.822', '2026-12-30 21:16:40.551');
+INSERT INTO public.replication_runs VALUES (5, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:18:54.199', '2026-12-30 21:18:54.199', '2026-12-30 21:18:54.199', '2026-12-30 21:16:20.202');
+INSERT INTO public.replication_runs VALUES (7, 'REPLICATION', 'edge', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:19:06.855', '2026-12-30 21:19:09.91', '2026-12-30 21:19:11.91', '2026-12-30 21:16:21.154');
+INSERT INTO public.replication_runs VALUES (10, 'BUILD', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"sourceHash":"4145200044928fdb","force":false,"retry":false,"isAdmin":true}', NULL, 'debian', NULL, 1, 1, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:19:41.855', '2026-12-30 21:19:41.855', '2026-12-30 21:20:51.863', '2026-12-30 21:16:25.416');
+INSERT INTO public.replication_runs VALUES (6, 'REPLICATION', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:19:06.855', '2026-12-30 21:19:09.91', '2026-12-30 21:19:11.91', '2026-12-30 21:16:21.237');
+INSERT INTO public.replication_runs VALUES (19, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:24:46.468', '2026-12-30 21:24:46.855', '2026-12-30 21:24:47.824', '2026-12-30 21:16:35.864');
+INSERT INTO public.replication_runs VALUES (12, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:21:50.997', '2026-12-30 21:21:50.997', '2026-12-30 21:21:51.855', '2026-12-30 21:16:27.698');
+INSERT INTO public.replication_runs VALUES (18, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 3, 3, 0, 8589934592, 8589934592, 0, NULL, '2026-12-30 21:24:41.536', NULL, NULL, NULL, '2026-12-30 21:23:50.824', '2026-12-30 21:23:50.824', '2026-12-30 21:24:53.824', '2026-12-30 21:16:36.75');
+INSERT INTO public.replication_runs VALUES (11, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 3, 3, 0, 8589934592, 8589934592, 0, NULL, '2026-12-30 21:21:47.007', NULL, NULL, NULL, '2026-12-30 21:20:51.863', '2026-12-30 21:20:51.863', '2026-12-30 21:21:53.94', '2026-12-30 21:16:28.592');
+INSERT INTO public.replication_runs VALUES (14, 'REPLICATION', 'edge', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:22:06.855', '2026-12-30 21:22:09.94', '2026-12-30 21:22:11.855', '2026-12-30 21:16:29.467');
+INSERT INTO public.replication_runs VALUES (21, 'REPLICATION', 'edge', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:25:06.855', '2026-12-30 21:25:09.824', '2026-12-30 21:25:09.824', '2026-12-30 21:16:37.721');
+INSERT INTO public.replication_runs VALUES (16, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 2, 0, 8589934592, 8589934592, 0, NULL, '2026-12-30 21:22:27.926', NULL, NULL, NULL, '2026-12-30 21:22:21.94', '2026-12-30 21:22:21.94', '2026-12-30 21:22:30.273', '2026-12-30 21:16:31.935');
+INSERT INTO public.replication_runs VALUES (15, 'REPLICATION', 'edge', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 1, 1, 0, 4294967296, 4294967296, 0, NULL, '2026-12-30 21:22:27.863', NULL, NULL, NULL, '2026-12-30 21:22:21.94', '2026-12-30 21:22:21.94', '2026-12-30 21:22:30.273', '2026-12-30 21:16:31.975');
+INSERT INTO public.replication_runs VALUES (26, 'REPLICATION', 'lab', 'TIMER', 'RUNNING', NULL, '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 0, 0, 8589934592, 2147483648, 0, NULL, '2026-12-30 21:27:18.909', NULL, NULL, NULL, '2026-12-30 21:27:16.654', '2026-12-30 21:27:16.654', NULL, '2026-12-30 21:16:45.726');
+INSERT INTO public.replication_runs VALUES (20, 'REPLICATION', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"asked":true,"retry":false}', NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:25:06.855', '2026-12-30 21:25:09.824', '2026-12-30 21:25:09.824', '2026-12-30 21:16:37.769');
+INSERT INTO public.replication_runs VALUES (23, 'REPLICATION', 'lab', 'TIMER', 'FINISHED', 'SUCCEEDED', '{"asked":false,"retry":false}', NULL, NULL, NULL, 2, 2, 0, 4294967296, 4294967296, 0, NULL, '2026-12-30 21:25:31.923', NULL, NULL, NULL, '2026-12-30 21:25:26.855', '2026-12-30 21:25:26.94', '2026-12-30 21:25:33.923', '2026-12-30 21:16:41.12');
+INSERT INTO public.replication_runs VALUES (25, 'BUILD', 'lab', 'COMMAND', 'FINISHED', 'SUCCEEDED', '{"sourceHash":"4145200044928fdb","force":false,"retry":false,"isAdmin":true}', NULL, 'debian', NULL, 1, 1, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:26:05.824', '2026-12-30 21:26:06.855', '2026-12-30 21:27:16.654', '2026-12-30 21:16:44.709');
+
+
+INSERT INTO public.replication_steps VALUES (1, 1, 'lab', 'REPLICA', 'QEMU', 'DONE', 9000, 'lab1', '89a42549ad822e94', 9000, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'router-replica', 90000, NULL, NULL, NULL, NULL, 'dlwzgmr8g6yx75mkfw0a', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":9000}]}],"content":"4375fef20c26e97f"},"prepared":true,"made":"020a4cccd2869144 router-replica-incomplete-90000","identity":"cf017fea45371c13","write":{"phase":"MIGRATING","clusterId":"lab","node":"lab2","pools":[],"bytes":1073741824},"avoid":[],"result":{"generation":"020a4cccd2869144","configDigest":"d07d8198b726646e765cdd672019bf3982b4e8d4"}}', '{"template":"ed37085ab8919015","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"fb1fd0ec7dbd3c8a","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099301912576},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1099511627776}]}', NULL, 0, NULL, 1073741824, 1073741824, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:14.764', '2026-12-30 21:16:16.855', '2026-12-30 21:16:25.933', '2026-12-30 21:16:15.071', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (22, 23, 'lab', 'REMOVE', 'QEMU', 'DONE', 90014, NULL, NULL, NULL, NULL, 'lab2', NULL, 'REMOVE', 'debian-20261230.3-replica-revoked-90017', 90017, NULL, NULL, NULL, NULL, '44k7zatmf4vf4r2k2k7b', NULL, NULL, NULL, '{"recipe":{"stop":false,"made":"bssm61dmg3ziyxuias37","halfMade":false,"cause":"RETIRED","after":[]}}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:39.985', '2026-12-30 21:25:29.824', '2026-12-30 21:25:30.47', '2026-12-30 21:16:40.337', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (2, 1, 'lab', 'REPLICA', 'LXC', 'DONE', 9100, 'lab1', '878ba5caa05543c8', 9100, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'alpine-3-replica', 90001, NULL, NULL, NULL, NULL, '9fu32vxqzfy9irstzt0j', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":9100}]}],"content":"b1e81c74b3d20d61"},"prepared":true,"made":"8c74396859a0ae63 alpine-3-replica-incomplete-90001","identity":"bcceb0189022d8f9","write":{"phase":"MIGRATING","clusterId":"lab","node":"lab2","pools":[],"bytes":1073741824},"avoid":[],"result":{"generation":"8c74396859a0ae63","configDigest":"2473bb35dbd4c349c9d37a9e48bd2df2e247c491"}}', '{"template":"57ab1e30682d8a70","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"5b229353fdb25478","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099301912576},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1099511627776}]}', NULL, 0, NULL, 1073741824, 1073741824, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:14.764', '2026-12-30 21:16:25.933', '2026-12-30 21:16:36.337', '2026-12-30 21:16:15.365', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (3, 3, 'lab', 'BUILD', 'QEMU', 'DONE', 0, NULL, NULL, NULL, NULL, 'lab1', 'data', 'IMPORT', 'debian-20261230.1', 90002, NULL, NULL, NULL, NULL, 'bybc67ajtrsjratgffng', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[]},"prepared":false,"write":{"phase":"TESTING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:16.56', '2026-12-30 21:16:49.855', '2026-12-30 21:17:59.104', '2026-12-30 21:16:17.368', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (18, 18, 'lab', 'TRANSFER', 'QEMU', 'DONE', 90014, 'lab1', '137df007905a7c3e', 90014, 'lab1', 'lab1', NULL, 'REMOTE_MIGRATE', 'debian-20261230.3', NULL, 'edge', 'edge1', 90015, 'UPID:edge1:0000044F:000632C8:6B35766A:qmtunnel:90015:hub@pve!link:', '8ynsug9ed7mfwvwe439w', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"crossing":{"storage":"data:data","bridge":"vmbr0:vmbr0","concurrency":2}},"prepared":true,"made":"607c744d10805520 debian-20261230.3-incomplete-90015","identity":"0830abb8902229c7","write":{"phase":"MIGRATING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[90015],"result":{"generation":"1fa299b34861782e","configDigest":"202b87aa4438de1ea657d3b292f34ce69c642052"}}', '{"template":"71aa19f0b9dcd0671ca3573537f91b0f3f49f7f7","policy":"95cb9b4f84ceff13","rights":"46ac5eba068257f8","method":"de2cba7f415f6747","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1097959735296},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1098437885952}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:34.216', '2026-12-30 21:23:51.94', '2026-12-30 21:24:46.468', '2026-12-30 21:16:35.089', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (6, 8, 'edge', 'REPLICA', 'QEMU', 'DONE', 90003, 'edge1', '7b449b542bb547bc', 90003, 'edge1', 'edge1', NULL, 'FULL_CLONE', 'debian-20261230.1-replica', 90004, NULL, NULL, NULL, NULL, 'umfow96nc7g7uu1v168n', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["edge1/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"edge1","vmid":90003}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"5c266b493ade5353 debian-20261230.1-replica-incomplete-90004","identity":"a0f370ec9838ddea","write":{"phase":"CLONING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"5c266b493ade5353","configDigest":"51278b45bca9cf3f7583069c792e3ead89c12d72"}}', '{"template":"c8580c346edb3c83","policy":"f46dc598bb22b503","storages":"2f2d273829c4c099","rights":"e94666b20afcd7ef","method":"f9fd04df303d3599","rooms":[{"clusterId":"edge","node":"edge1","storage":"data","bytes":1099243192320},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1099243192320}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:22.651', '2026-12-30 21:19:27.91', '2026-12-30 21:19:30.297', '2026-12-30 21:16:23.29', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (4, 4, 'lab', 'REPLICA', 'QEMU', 'DONE', 90002, 'lab1', '3d395d60efde718d', 90002, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'debian-20261230.1-replica', 90005, NULL, NULL, NULL, NULL, 'gduce55wh9n79doonzcs', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90002}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"1358e52cbe05c67b debian-20261230.1-replica-incomplete-90005","identity":"023c14a734e21697","write":{"phase":"MIGRATING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"1358e52cbe05c67b","configDigest":"1be6581e3a0ebdcc2a9a732a2fce27ac8d5864e6"}}', '{"template":"29a52a8ea2ce55e4","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"337a754ff5e7f41e","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099033477120},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1099301912576}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:18.145', '2026-12-30 21:18:06.855', '2026-12-30 21:18:52.387', '2026-12-30 21:16:19.294', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (15, 16, 'lab', 'REPLICA', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90011, 'lab2', 'lab2', NULL, 'FULL_CLONE', 'debian-20261230.2-replica', 90013, NULL, NULL, NULL, NULL, 'wftgmo0yebdurht650yp', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab2","vmid":90011}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90008},{"node":"lab1"}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"1b178cf9273953a6 debian-20261230.2-replica-incomplete-90013","identity":"7ffdcb0adaac7407","write":{"phase":"CLONING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"1b178cf9273953a6","configDigest":"ad3a1b18038d5e53da5b4028b5cb5483c824cf9a"}}', '{"template":"a982a991cfc894bd","policy":"f46dc598bb22b503","storages":"4adba4a6b3d95bd0","rights":"e94666b20afcd7ef","method":"60db1c5fa5638f6f","rooms":[{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098765041664},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098765041664}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:30.668', '2026-12-30 21:22:25.94', '2026-12-30 21:22:28.254', '2026-12-30 21:16:31.292', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (5, 4, 'lab', 'TRANSFER', 'QEMU', 'DONE', 90002, 'lab1', '3d395d60efde718d', 90002, 'lab1', 'lab1', NULL, 'REMOTE_MIGRATE', 'debian-20261230.1', NULL, 'edge', 'edge1', 90003, 'UPID:edge1:000003ED:0005A946:6B35750A:qmtunnel:90003:hub@pve!link:', 'b9gyo77lvwsff7ck9lld', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"crossing":{"storage":"data:data","bridge":"vmbr0:vmbr0","concurrency":2}},"prepared":true,"made":"3026b294ddffc692 debian-20261230.1-incomplete-90003","identity":"056317e570f3af67","write":{"phase":"MIGRATING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[90003],"result":{"generation":"7b449b542bb547bc","configDigest":"ae6e9b1b1773767da8e524219bb87f4d0ad8b5b6"}}', '{"template":"ccb30a8fb5ca3e1dead207215af86b8c076bdc09","policy":"95cb9b4f84ceff13","rights":"46ac5eba068257f8","method":"de2cba7f415f6747","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099033477120},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1099511627776}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:18.145', '2026-12-30 21:17:59.855', '2026-12-30 21:18:54.199', '2026-12-30 21:16:19.474', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (7, 9, 'lab', 'REPLICA', 'QEMU', 'DONE', 90002, 'lab1', '3d395d60efde718d', 90002, 'lab1', 'lab1', NULL, 'FULL_CLONE', 'debian-20261230.1-replica', 90006, NULL, NULL, NULL, NULL, 'e42sn8rj96vdrgzludgt', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab1","vmid":90002}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab1/data"],"holders":[{"node":"lab2","vmid":90005},{"node":"lab2"}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"f0acede4d0397524 debian-20261230.1-replica-incomplete-90006","identity":"dfbfa08e827da4a4","write":{"phase":"CLONING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"f0acede4d0397524","configDigest":"b8dc16b9155ce0f63b345d1fbf908dc17244cddb"}}', '{"template":"70af8bf1a3e992c5","policy":"f46dc598bb22b503","storages":"eb9aadb75325a75e","rights":"e94666b20afcd7ef","method":"9f5ce6885b8e2cd6","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099033477120},{"clusterId":"lab","node":"lab1","storage":"data","bytes":1099033477120}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:22.666', '2026-12-30 21:19:27.91', '2026-12-30 21:19:30.227', '2026-12-30 21:16:23.113', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (19, 18, 'lab', 'REMOVE', 'QEMU', 'DONE', 90008, NULL, NULL, NULL, NULL, 'lab2', NULL, 'REMOVE', 'debian-20261230.2-replica', 90011, NULL, NULL, NULL, NULL, 'nr6gtm5d3f60ez3e1xec', NULL, NULL, NULL, '{"recipe":{"stop":false,"made":"wkutkbwte1u3wp4y36s1","halfMade":false,"cause":"REPLACED","after":[]}}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:36.307', '2026-12-30 21:24:51.824', '2026-12-30 21:24:52.126', '2026-12-30 21:16:36.433', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (28, 25, 'lab', 'BUILD', 'QEMU', 'DONE', 0, NULL, NULL, NULL, NULL, 'lab1', 'data', 'IMPORT', 'debian-20261230.4', 90019, NULL, NULL, NULL, NULL, 'por79vtbvhwrthjscncx', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[]},"prepared":false,"write":{"phase":"TESTING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:43.754', '2026-12-30 21:26:07.94', '2026-12-30 21:27:16.654', '2026-12-30 21:16:44.681', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (9, 10, 'lab', 'BUILD', 'QEMU', 'DONE', 0, NULL, NULL, NULL, NULL, 'lab1', 'data', 'IMPORT', 'debian-20261230.2', 90008, NULL, NULL, NULL, NULL, 'on1jzjnin9kkxuehmswv', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[]},"prepared":false,"write":{"phase":"TESTING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:24.541', '2026-12-30 21:19:41.855', '2026-12-30 21:20:51.863', '2026-12-30 21:16:25.391', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (8, 9, 'lab', 'REPLICA', 'QEMU', 'DONE', 90002, 'lab1', '3d395d60efde718d', 90005, 'lab2', 'lab2', NULL, 'FULL_CLONE', 'debian-20261230.1-replica', 90007, NULL, NULL, NULL, NULL, 'hkz96hs45kcr7u8jijsj', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab2","vmid":90005}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90002},{"node":"lab1"}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"9fcbb38eb75c1766 debian-20261230.1-replica-incomplete-90007","identity":"592ba482d23dfd07","write":{"phase":"CLONING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"9fcbb38eb75c1766","configDigest":"913a2cac4510f25eac0377e9d995c6a3f4a75dc2"}}', '{"template":"d112d93f0bf5e8b4","policy":"f46dc598bb22b503","storages":"4adba4a6b3d95bd0","rights":"e94666b20afcd7ef","method":"d00bffabf8482af3","rooms":[{"clusterId":"lab","node":"lab2","storage":"data","bytes":1099033477120},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1099033477120}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:22.666', '2026-12-30 21:19:27.91', '2026-12-30 21:19:30.216', '2026-12-30 21:16:23.075', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (10, 11, 'lab', 'REPLICA', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90008, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'debian-20261230.2-replica', 90011, NULL, NULL, NULL, NULL, 'wkutkbwte1u3wp4y36s1', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90008}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"7c7bd2cf55b9661b debian-20261230.2-replica-incomplete-90011","identity":"8e56a288bf2320da","write":{"phase":"MIGRATING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"7c7bd2cf55b9661b","configDigest":"d491178d74a88bffeba709184f5bf6d727fdeffe"}}', '{"template":"e557a56070a5a3d8","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"fcb091baf4834b09","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1098496606208},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098765041664}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:26.191', '2026-12-30 21:21:01.855', '2026-12-30 21:21:47.287', '2026-12-30 21:16:26.902', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (27, 24, 'lab', 'CLASS_STUDENT', 'QEMU', 'DONE', 10000, 'lab2', 'a1325327ceed6227', NULL, 'lab2', 'lab2', NULL, 'LINKED_CLONE', 'Linux-Ben', 10004, NULL, NULL, NULL, NULL, 'ijjbd3oocx6109p8w6dn', NULL, 1, NULL, '{"rounds":0,"recipe":{"full":false,"cloneTarget":false,"detach":[],"set":{},"remove":["onboot","startup"],"convert":false,"start":false,"vmids":{"first":10000,"last":10099},"vmid":10004,"student":2,"storages":["lab2/data"],"after":[],"sourceStep":"ew4qh64080fchhuncssn"},"prepared":true,"made":"41ef71e0b23fc3b6 Linux-Ben","machine":"e8cfbae4eeecc4fa","avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.128', '2026-12-30 21:25:49.12', '2026-12-30 21:25:49.412', '2026-12-30 21:16:42.776', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (26, 24, 'lab', 'CLASS_STUDENT', 'QEMU', 'DONE', 10001, 'lab1', '7953109cc9bac3ca', NULL, 'lab1', 'lab1', NULL, 'LINKED_CLONE', 'Linux-Ada', 10003, NULL, NULL, NULL, NULL, '03on6zyjtczo5kckdi2e', NULL, 1, NULL, '{"rounds":0,"recipe":{"full":false,"cloneTarget":false,"detach":[],"set":{},"remove":["onboot","startup"],"convert":false,"start":false,"vmids":{"first":10000,"last":10099},"vmid":10003,"student":1,"storages":["lab1/data"],"after":[],"sourceStep":"nmwt60lt2ll8pfsuowes"},"prepared":true,"made":"465bb2caeb8d9be1 Linux-Ada","machine":"8f0a970bf8ad0095","avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.128', '2026-12-30 21:25:49.16', '2026-12-30 21:25:49.789', '2026-12-30 21:16:42.845', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (24, 24, 'lab', 'CLASS_BASE', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90013, 'lab2', 'lab2', NULL, 'FULL_CLONE', 'Linux-base-lab2', 10000, NULL, NULL, NULL, NULL, 'ew4qh64080fchhuncssn', NULL, 1, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":["onboot","startup"],"convert":true,"start":false,"vmids":{"first":10000,"last":10099},"storages":["lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab2","vmid":90013}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90008}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"a1325327ceed6227 Linux-base-lab2-incomplete-10000","identity":"b9143416ceb8d571","write":{"phase":"CLONING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"a1325327ceed6227","configDigest":"1a08853b14e2c7c627015c77c8fc6baa16750830"}}', NULL, NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.128', '2026-12-30 21:25:46.855', '2026-12-30 21:25:49.12', '2026-12-30 21:16:42.545', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (23, 24, 'lab', 'CLASS_BASE', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', NULL, 'lab1', 'lab1', NULL, 'FULL_CLONE', 'Linux-base-lab1', 10001, NULL, NULL, NULL, NULL, 'nmwt60lt2ll8pfsuowes', NULL, 1, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":["onboot","startup"],"convert":true,"start":false,"vmids":{"first":10000,"last":10099},"storages":["lab1/data"],"after":[]},"prepared":true,"made":"7953109cc9bac3ca Linux-base-lab1-incomplete-10001","identity":"ad908ba552d9418a","write":{"phase":"CLONING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"7953109cc9bac3ca","configDigest":"50af88f163b0af8c90865fc76572a5d0431f62d6"}}', NULL, NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.128', '2026-12-30 21:25:46.855', '2026-12-30 21:25:49.16', '2026-12-30 21:16:42.628', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (25, 24, 'lab', 'CLASS_TEACHER', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', NULL, 'lab1', 'lab1', NULL, 'FULL_CLONE', 'Linux-teacher', 10002, NULL, NULL, NULL, NULL, 'ji64c2w46jr7a8xyt154', NULL, 1, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{},"remove":["onboot","startup"],"convert":false,"start":false,"vmids":{"first":10000,"last":10099},"storages":["lab1/data"],"after":[]},"prepared":true,"made":"06b683cb74a7587f Linux-teacher","machine":"dbded89e630a4e91","write":{"phase":"CLONING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[]}', NULL, NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:42.128', '2026-12-30 21:25:49.16', '2026-12-30 21:25:51.331', '2026-12-30 21:16:42.945', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (11, 11, 'lab', 'TRANSFER', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90008, 'lab1', 'lab1', NULL, 'REMOTE_MIGRATE', 'debian-20261230.2', NULL, 'edge', 'edge1', 90009, 'UPID:edge1:00000428:0005EE08:6B3575BA:qmtunnel:90009:hub@pve!link:', 'tmaemt2z7zcx1soinh7u', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"crossing":{"storage":"data:data","bridge":"vmbr0:vmbr0","concurrency":2}},"prepared":true,"made":"8d9bc60cedaee53d debian-20261230.2-incomplete-90009","identity":"3649b2599a2b76eb","write":{"phase":"MIGRATING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[90009],"result":{"generation":"d33543ee6e3e7e7f","configDigest":"6fdb6c71a756307d854f8074c50fe758fc74e011"}}', '{"template":"8cf22b0a67b358744ee6bcfe1b9cbb3d9131bdb2","policy":"95cb9b4f84ceff13","rights":"46ac5eba068257f8","method":"de2cba7f415f6747","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1098496606208},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1098974756864}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:26.191', '2026-12-30 21:20:55.91', '2026-12-30 21:21:50.997', '2026-12-30 21:16:26.994', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (12, 11, 'lab', 'REMOVE', 'QEMU', 'DONE', 90002, NULL, NULL, NULL, NULL, 'lab2', NULL, 'REMOVE', 'debian-20261230.1-replica', 90005, NULL, NULL, NULL, NULL, 'ou227kby78af5xc86l65', NULL, NULL, NULL, '{"recipe":{"stop":false,"made":"gduce55wh9n79doonzcs","halfMade":false,"cause":"REPLACED","after":[]}}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:28.235', '2026-12-30 21:21:51.91', '2026-12-30 21:21:52.176', '2026-12-30 21:16:28.372', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (14, 16, 'lab', 'REPLICA', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90008, 'lab1', 'lab1', NULL, 'FULL_CLONE', 'debian-20261230.2-replica', 90012, NULL, NULL, NULL, NULL, '3hgl6t42d7sqy1n8jja4', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab1","vmid":90008}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab1/data"],"holders":[{"node":"lab2","vmid":90011},{"node":"lab2"}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"2166bc3a19499a11 debian-20261230.2-replica-incomplete-90012","identity":"a33c249c7d771219","write":{"phase":"CLONING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"2166bc3a19499a11","configDigest":"ce3e16ed1dd54e0f4d2a4b07e25caa1facd30f5b"}}', '{"template":"3089ac973e48d46f","policy":"f46dc598bb22b503","storages":"eb9aadb75325a75e","rights":"e94666b20afcd7ef","method":"656a60c03dde4a38","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1098496606208},{"clusterId":"lab","node":"lab1","storage":"data","bytes":1098496606208}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:30.668', '2026-12-30 21:22:25.94', '2026-12-30 21:22:28.217', '2026-12-30 21:16:31.079', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (20, 22, 'edge', 'REMOVE', 'QEMU', 'DONE', 90014, NULL, NULL, NULL, NULL, 'edge1', NULL, 'REMOVE', 'debian-20261230.3-revoked-90015', 90015, NULL, NULL, NULL, NULL, 'm7vvvrqf84y36efhbff5', NULL, NULL, NULL, '{"recipe":{"stop":false,"made":"8ynsug9ed7mfwvwe439w","halfMade":false,"cause":"RETIRED","after":[]}}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:39.916', '2026-12-30 21:25:29.824', '2026-12-30 21:25:30.111', '2026-12-30 21:16:40.19', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (16, 17, 'lab', 'BUILD', 'QEMU', 'DONE', 0, NULL, NULL, NULL, NULL, 'lab1', 'data', 'IMPORT', 'debian-20261230.3', 90014, NULL, NULL, NULL, NULL, 'l9uexmuvx4yhtxj1itj7', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[]},"prepared":false,"write":{"phase":"TESTING","clusterId":"lab","node":"lab1","pools":[],"bytes":4294967296},"avoid":[]}', NULL, NULL, 0, NULL, 0, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:32.651', '2026-12-30 21:22:41.94', '2026-12-30 21:23:50.824', '2026-12-30 21:16:33.412', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (21, 23, 'lab', 'REPLICA', 'QEMU', 'DONE', 90008, 'lab1', '1d724fa24bebc0cf', 90013, 'lab2', 'lab2', NULL, 'FULL_CLONE', 'debian-20261230.2-replica', 90018, NULL, NULL, NULL, NULL, 'ktjh8qtvk0ntxinlqrg2', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"lab2","vmid":90013}]},{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":true,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90008},{"node":"lab1","vmid":90012}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"349a0b0d3ae0003e debian-20261230.2-replica-incomplete-90018","identity":"dab9177f883a2ca1","write":{"phase":"CLONING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"349a0b0d3ae0003e","configDigest":"978b16040e574fcffe46dcfdca8dbeadc7fbae31"}}', '{"template":"8b236ab51853be67","policy":"f46dc598bb22b503","storages":"4adba4a6b3d95bd0","rights":"e94666b20afcd7ef","method":"d5a0c0f55b7d3a0a","rooms":[{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098496606208},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098496606208}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:39.985', '2026-12-30 21:25:29.824', '2026-12-30 21:25:32.226', '2026-12-30 21:16:40.799', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (13, 15, 'edge', 'REPLICA', 'QEMU', 'DONE', 90009, 'edge1', 'd33543ee6e3e7e7f', 90009, 'edge1', 'edge1', NULL, 'FULL_CLONE', 'debian-20261230.2-replica', 90010, NULL, NULL, NULL, NULL, 'p11drv39is2vbirjl8hm', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["edge1/data"],"after":[],"sources":[{"cloneTarget":false,"method":"FULL_CLONE","isFallback":false,"sourceStorages":["data"],"storages":[],"holders":[{"node":"edge1","vmid":90009}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"bb2636afd6ef78f2 debian-20261230.2-replica-incomplete-90010","identity":"2ebd4dd136c5541b","write":{"phase":"CLONING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"bb2636afd6ef78f2","configDigest":"0552c809d1df5e69654374d436604f4c261f0bee"}}', '{"template":"8ddc2b6e3ce42065","policy":"f46dc598bb22b503","storages":"2f2d273829c4c099","rights":"e94666b20afcd7ef","method":"62a0f0498249f468","rooms":[{"clusterId":"edge","node":"edge1","storage":"data","bytes":1098706321408},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1098706321408}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:30.621', '2026-12-30 21:22:25.94', '2026-12-30 21:22:28.13', '2026-12-30 21:16:31.02', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (30, 26, 'lab', 'TRANSFER', 'QEMU', 'MIGRATING', 90019, 'lab1', 'ed26a21ea16e0aea', 90019, 'lab1', 'lab1', NULL, 'REMOTE_MIGRATE', 'debian-20261230.4', 90021, 'edge', 'edge1', 90016, NULL, 'tdw0r2sjvk0msha5ti03', 'UPID:lab1:0000072B:000682D6:6B357736:qmigrate:90021:hub@pve!hub:', NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data"],"after":[],"crossing":{"storage":"data:data","bridge":"vmbr0:vmbr0","concurrency":2}},"prepared":true,"made":"29d4aa2e78e7b848 debian-20261230.4-incomplete-90016","identity":"77ea3ee74bf6e3c3","write":{"phase":"MIGRATING","clusterId":"edge","node":"edge1","pools":[],"bytes":4294967296},"avoid":[90016]}', '{"template":"a79f1179619ec2f2807a7db188b217a61f9fd754","policy":"95cb9b4f84ceff13","rights":"46ac5eba068257f8","method":"de2cba7f415f6747","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1097154428928},{"clusterId":"edge","node":"edge1","storage":"data","bytes":1098437885952}]}', NULL, 0, NULL, 4294967296, 2147483648, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:45.504', '2026-12-30 21:27:16.855', NULL, '2026-12-30 21:16:45.722', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (17, 18, 'lab', 'REPLICA', 'QEMU', 'DONE', 90014, 'lab1', '137df007905a7c3e', 90014, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'debian-20261230.3-replica', 90017, NULL, NULL, NULL, NULL, 'bssm61dmg3ziyxuias37', NULL, NULL, NULL, '{"rounds":0,"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90014}]}],"content":"b54db90fdb64daa1"},"prepared":true,"made":"6e97e935eb1ed16f debian-20261230.3-replica-incomplete-90017","identity":"260bad7d5513c962","write":{"phase":"MIGRATING","clusterId":"lab","node":"lab2","pools":[],"bytes":4294967296},"avoid":[],"result":{"generation":"6e97e935eb1ed16f","configDigest":"fde00f208f5b191d02f187bdc2bb655cd98513f0"}}', '{"template":"5868a0f358ee6199","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"79a74fdc9a0a24bc","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1097959735296},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098496606208}]}', NULL, 0, NULL, 4294967296, 4294967296, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:34.216', '2026-12-30 21:23:56.855', '2026-12-30 21:24:42.533', '2026-12-30 21:16:34.941', NULL, NULL);
+INSERT INTO public.replication_steps VALUES (29, 26, 'lab', 'REPLICA', 'QEMU', 'PLANNED', 90019, 'lab1', 'ed26a21ea16e0aea', 90019, 'lab1', 'lab2', NULL, 'LOCAL_MIGRATE', 'debian-20261230.4-replica', NULL, NULL, NULL, NULL, NULL, 'dkgdvs56b4mlqnijqe5g', NULL, NULL, NULL, '{"recipe":{"full":true,"cloneTarget":false,"detach":[],"set":{"tags":""},"remove":[],"convert":true,"start":false,"storages":["lab1/data","lab2/data"],"after":[],"sources":[{"cloneTarget":false,"method":"LOCAL_MIGRATE","isFallback":false,"sourceStorages":["data"],"storages":["lab2/data"],"holders":[{"node":"lab1","vmid":90019}]}],"content":"b54db90fdb64daa1"}}', '{"template":"652ba8d122758f46","policy":"f46dc598bb22b503","storages":"a219240cc362c46e","rights":"e94666b20afcd7ef","method":"3fa4bf01276b03d6","rooms":[{"clusterId":"lab","node":"lab1","storage":"data","bytes":1097154428928},{"clusterId":"lab","node":"lab2","storage":"data","bytes":1098228170752}]}', NULL, 0, NULL, 4294967296, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:16:45.504', NULL, NULL, '2026-12-30 21:16:45.504', NULL, NULL);
+
+
+INSERT INTO public.revoked_builds VALUES ('137df007905a7c3e', 'd06a5688d294f4fe', '2026-12-30 21:25:21.855', false, NULL);
+
+
+INSERT INTO public.servers VALUES ('vm/13540/urkzc7wkl4vxjstk2cio/19a8e57a89ca', '["lab","edge"]', '["alpine"]', '2026-12-30 21:16:11.855', '2026-12-30 21:27:36.855');
+
+
+INSERT INTO public.storages VALUES (1, 'lab', 'lab1', 'data', 'dir', false, 'images,rootdir', true, true);
+INSERT INTO public.storages VALUES (2, 'lab', 'lab1', 'local', 'dir', false, 'import,iso,vztmpl', true, true);
+INSERT INTO public.storages VALUES (3, 'lab', 'lab2', 'data', 'dir', false, 'images,rootdir', true, true);
+INSERT INTO public.storages VALUES (4, 'lab', 'lab2', 'local', 'dir', false, 'import,iso,vztmpl', true, true);
+INSERT INTO public.storages VALUES (5, 'edge', 'edge1', 'data', 'dir', false, 'images,rootdir', true, true);
+INSERT INTO public.storages VALUES (6, 'edge', 'edge1', 'local', 'dir', false, 'import,iso,vztmpl', true, true);
+
+
+INSERT INTO public.template_changes VALUES (1, '2026-12-30 21:16:13.855', 'DISCOVERED', 1, 'lab', 9000, 'router', 'lab1', NULL, NULL, NULL);
+INSERT INTO public.template_changes VALUES (2, '2026-12-30 21:16:13.855', 'DISCOVERED', 2, 'lab', 9100, 'alpine-3', 'lab1', NULL, NULL, NULL);
+INSERT INTO public.template_changes VALUES (3, '2026-12-30 21:16:25.933', 'REPLICATED', 3, 'lab', 90000, 'router-replica', 'lab2', NULL, 1, NULL);
+INSERT INTO public.template_changes VALUES (4, '2026-12-30 21:16:36.337', 'REPLICATED', 4, 'lab', 90001, 'alpine-3-replica', 'lab2', NULL, 1, NULL);
+INSERT INTO public.template_changes VALUES (5, '2026-12-30 21:17:59.104', 'DISCOVERED', 5, 'lab', 90002, 'debian-20261230.1', 'lab1', NULL, 3, 'built from http://127.0.0.1:33007/trixie/20261101-2537/debian-13-genericcloud-amd64-20261101-2537.qcow2');
+INSERT INTO public.template_changes VALUES (7, '2026-12-30 21:18:54.199', 'REPLICATED', 7, 'edge', 90003, 'debian-20261230.1', 'edge1', NULL, 4, 'transferred from another cluster');
+INSERT INTO public.template_changes VALUES (8, '2026-12-30 21:19:30.216', 'REPLICATED', 8, 'lab', 90007, 'debian-20261230.1-replica', 'lab2', NULL, 9, NULL);
+INSERT INTO public.template_changes VALUES (9, '2026-12-30 21:19:30.227', 'REPLICATED', 9, 'lab', 90006, 'debian-20261230.1-replica', 'lab1', NULL, 9, NULL);
+INSERT INTO public.template_changes VALUES (10, '2026-12-30 21:19:30.297', 'REPLICATED', 10, 'edge', 90004, 'debian-20261230.1-replica', 'edge1', NULL, 8, NULL);
+INSERT INTO public.template_changes VALUES (11, '2026-12-30 21:20:51.863', 'DISCOVERED', 11, 'lab', 90008, 'debian-20261230.2', 'lab1', NULL, 10, 'built from http://127.0.0.1:33007/trixie/20261102-2537/debian-13-genericcloud-amd64-20261102-2537.qcow2');
+INSERT INTO public.template_changes VALUES (13, '2026-12-30 21:21:50.997', 'REPLICATED', 13, 'edge', 90009, 'debian-20261230.2', 'edge1', NULL, 11, 'transferred from another cluster');
+INSERT INTO public.template_changes VALUES (6, '2026-12-30 21:18:52.387', 'REPLICATED', NULL, 'lab', 90005, 'debian-20261230.1-replica', 'lab2', NULL, 4, NULL);
+INSERT INTO public.template_changes VALUES (14, '2026-12-30 21:21:52.176', 'REMOVED', NULL, 'lab', 90005, 'debian-20261230.1-replica', 'lab2', NULL, 11, NULL);
+INSERT INTO public.template_changes VALUES (15, '2026-12-30 21:22:28.13', 'REPLICATED', 14, 'edge', 90010, 'debian-20261230.2-replica', 'edge1', NULL, 15, NULL);
+INSERT INTO public.template_changes VALUES (16, '2026-12-30 21:22:28.217', 'REPLICATED', 15, 'lab', 90012, 'debian-20261230.2-replica', 'lab1', NULL, 16, NULL);
+INSERT INTO public.template_changes VALUES (17, '2026-12-30 21:22:28.254', 'REPLICATED', 16, 'lab', 90013, 'debian-20261230.2-replica', 'lab2', NULL, 16, NULL);
+INSERT INTO public.template_changes VALUES (18, '2026-12-30 21:23:50.824', 'DISCOVERED', 17, 'lab', 90014, 'debian-20261230.3', 'lab1', NULL, 17, 'built from http://127.0.0.1:33007/trixie/20261103-2537/debian-13-genericcloud-amd64-20261103-2537.qcow2');
+INSERT INTO public.template_changes VALUES (12, '2026-12-30 21:21:47.287', 'REPLICATED', NULL, 'lab', 90011, 'debian-20261230.2-replica', 'lab2', NULL, 11, NULL);
+INSERT INTO public.template_changes VALUES (21, '2026-12-30 21:24:52.126', 'REMOVED', NULL, 'lab', 90011, 'debian-20261230.2-replica', 'lab2', NULL, 18, NULL);
+INSERT INTO public.template_changes VALUES (22, '2026-12-30 21:25:21.855', 'REVOKED', 17, 'lab', 90014, 'debian-latest', 'lab1', NULL, NULL, 'version 20261230.3, by command line: Vulnerable');
+INSERT INTO public.template_changes VALUES (20, '2026-12-30 21:24:46.468', 'REPLICATED', NULL, 'edge', 90015, 'debian-20261230.3', 'edge1', NULL, 18, 'transferred from another cluster');
+INSERT INTO public.template_changes VALUES (23, '2026-12-30 21:25:21.855', 'REVOKED', NULL, 'edge', 90015, 'debian-latest', 'edge1', NULL, NULL, 'version 20261230.3, by command line: Vulnerable');
+INSERT INTO public.template_changes VALUES (24, '2026-12-30 21:25:30.111', 'REMOVED', NULL, 'edge', 90015, 'debian-20261230.3-revoked-90015', 'edge1', NULL, 22, NULL);
+INSERT INTO public.template_changes VALUES (19, '2026-12-30 21:24:42.533', 'REPLICATED', NULL, 'lab', 90017, 'debian-20261230.3-replica', 'lab2', NULL, 18, NULL);
+INSERT INTO public.template_changes VALUES (25, '2026-12-30 21:25:30.47', 'REMOVED', NULL, 'lab', 90017, 'debian-20261230.3-replica-revoked-90017', 'lab2', NULL, 23, NULL);
+INSERT INTO public.template_changes VALUES (26, '2026-12-30 21:25:32.226', 'REPLICATED', 20, 'lab', 90018, 'debian-20261230.2-replica', 'lab2', NULL, 23, NULL);
+INSERT INTO public.template_changes VALUES (27, '2026-12-30 21:25:49.12', 'REPLICATED', 21, 'lab', 10000, 'Linux-base-lab2', 'lab2', NULL, 24, 'class base');
+INSERT INTO public.template_changes VALUES (28, '2026-12-30 21:25:49.16', 'REPLICATED', 22, 'lab', 10001, 'Linux-base-lab1', 'lab1', NULL, 24, 'class base');
+INSERT INTO public.template_changes VALUES (29, '2026-12-30 21:27:16.654', 'DISCOVERED', 23, 'lab', 90019, 'debian-20261230.4', 'lab1', NULL, 25, 'built from http://127.0.0.1:33007/trixie/20261104-2537/debian-13-genericcloud-amd64-20261104-2537.qcow2');
+
+
+INSERT INTO public.templates VALUES (11, 'debian-20261230.2', 'debian-latest', 90008, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, '1d724fa24bebc0cf', '1afcefce839060b8', NULL, '1d724fa24bebc0cf', 'VERIFIED', NULL, NULL, '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"cards":[{"key":"net0","bridge":"vmbr0"}]}', NULL, NULL, 'fc3262fbba5e7b310fe736237ae00bbfdec556c6', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:25.396', '2026-12-30 21:16:38.942', '2026-12-30 21:27:16.855', NULL, NULL, NULL, NULL, '2026-12-30 21:19:45', 3, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (7, 'debian-20261230.1', NULL, 90003, '127.0.2.1', 'edge', 'edge1', 'QEMU', 'PRESENT', false, 90002, 'lab1', 'lab', false, NULL, NULL, NULL, '7b449b542bb547bc', '28814a109d90cfb7', '3d395d60efde718d', '3d395d60efde718d', 'VERIFIED', NULL, 'b54db90fdb64daa1', '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"description":"template-hub-settings: b54db90fdb64daa1"}', NULL, NULL, 'ae6e9b1b1773767da8e524219bb87f4d0ad8b5b6', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:19.485', '2026-12-30 21:16:29.2', '2026-12-30 21:25:41.94', NULL, NULL, '2026-12-30 21:17:59.855', '2026-12-30 21:18:06', '2026-12-30 21:16:51', 2, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (9, 'debian-20261230.1-replica', NULL, 90006, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', true, 90002, 'lab1', NULL, false, NULL, NULL, NULL, 'f0acede4d0397524', '3dacafc672a821d3', '3d395d60efde718d', '3d395d60efde718d', 'VERIFIED', NULL, 'b54db90fdb64daa1', NULL, NULL, NULL, '026462804ace3276936f8df8991b50b0ce508034', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:23.122', '2026-12-30 21:16:32.582', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:19:27.91', '2026-12-30 21:19:28', '2026-12-30 21:16:51', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (13, 'debian-20261230.2', 'debian-latest', 90009, '127.0.2.1', 'edge', 'edge1', 'QEMU', 'PRESENT', false, 90008, 'lab1', 'lab', false, NULL, NULL, NULL, 'd33543ee6e3e7e7f', 'f78233b21f78de21', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, 'b54db90fdb64daa1', '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"description":"template-hub-settings: b54db90fdb64daa1"}', NULL, NULL, '4818573bc67599dd8e0764bfc18ccf13043958cf', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:26.999', '2026-12-30 21:16:39.5', '2026-12-30 21:25:41.94', NULL, NULL, '2026-12-30 21:20:55.91', '2026-12-30 21:21:02', '2026-12-30 21:19:45', 3, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (3, 'router-replica', NULL, 90000, '127.0.1.1', 'lab', 'lab2', 'QEMU', 'PRESENT', true, 9000, 'lab1', NULL, false, NULL, NULL, NULL, '020a4cccd2869144', 'b65693430cdd0613', '89a42549ad822e94', '89a42549ad822e94', 'VERIFIED', NULL, '4375fef20c26e97f', NULL, NULL, NULL, 'd07d8198b726646e765cdd672019bf3982b4e8d4', 1073741824, 'data', false, true, NULL, NULL, NULL, '', NULL, false, '2026-12-30 21:16:15.085', '2026-12-30 21:16:15.495', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:16:16.855', '2026-12-30 21:16:18', NULL, NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (4, 'alpine-3-replica', NULL, 90001, '127.0.1.1', 'lab', 'lab2', 'LXC', 'PRESENT', true, 9100, 'lab1', NULL, false, NULL, NULL, NULL, '8c74396859a0ae63', NULL, '878ba5caa05543c8', '878ba5caa05543c8', 'VERIFIED', NULL, 'b1e81c74b3d20d61', NULL, NULL, NULL, '2473bb35dbd4c349c9d37a9e48bd2df2e247c491', 1073741824, 'data', false, true, NULL, NULL, NULL, '', NULL, false, '2026-12-30 21:16:15.374', '2026-12-30 21:16:15.504', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:16:25.933', '2026-12-30 21:16:27', NULL, NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (15, 'debian-20261230.2-replica', 'debian-stable', 90012, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', true, 90008, 'lab1', NULL, false, NULL, NULL, NULL, '2166bc3a19499a11', '85b823189c716e36', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, 'b54db90fdb64daa1', NULL, NULL, NULL, '548b6d10c684010970b1771f03ea03b29429243e', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:31.085', '2026-12-30 21:16:32.587', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:22:25.94', '2026-12-30 21:22:26', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (21, 'Linux-base-lab2', NULL, 10000, '127.0.1.1', 'lab', 'lab2', 'QEMU', 'PRESENT', true, 90008, 'lab1', NULL, true, 1, NULL, NULL, 'a1325327ceed6227', 'ca69c1efc26f951c', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, NULL, NULL, NULL, NULL, '1a08853b14e2c7c627015c77c8fc6baa16750830', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:42.565', '2026-12-30 21:16:43.262', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:21:01.855', '2026-12-30 21:25:46', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (22, 'Linux-base-lab1', NULL, 10001, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', true, 90008, 'lab1', NULL, true, 1, NULL, NULL, '7953109cc9bac3ca', 'e487e5a0ec74c596', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, NULL, NULL, NULL, NULL, '50af88f163b0af8c90865fc76572a5d0431f62d6', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:42.639', '2026-12-30 21:16:43.265', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:25:46.855', '2026-12-30 21:25:46', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (23, 'debian-20261230.4', NULL, 90019, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, 'ed26a21ea16e0aea', '51e12f63971aa967', NULL, 'ed26a21ea16e0aea', 'VERIFIED', NULL, NULL, '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"cards":[{"key":"net0","bridge":"vmbr0"}]}', NULL, NULL, 'a79f1179619ec2f2807a7db188b217a61f9fd754', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:44.687', '2026-12-30 21:16:45.007', '2026-12-30 21:27:16.855', NULL, NULL, NULL, NULL, '2026-12-30 21:26:10', 5, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (17, 'debian-20261230.3', 'debian-20261230.3-revoked-90014', 90014, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, '137df007905a7c3e', 'd06a5688d294f4fe', NULL, '137df007905a7c3e', 'VERIFIED', NULL, NULL, '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"cards":[{"key":"net0","bridge":"vmbr0"}]}', NULL, NULL, '6a0b056b1a93b59d2650a81c3ef53e6582a4d211', 4294967296, 'data', false, true, 2, 2147483648, 'l26', 'revoked-d06a5688-myan8zlr', NULL, false, '2026-12-30 21:16:33.419', '2026-12-30 21:16:38.948', '2026-12-30 21:27:16.855', NULL, NULL, NULL, NULL, '2026-12-30 21:22:44', 4, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (20, 'debian-20261230.2-replica', 'debian-latest', 90018, '127.0.1.1', 'lab', 'lab2', 'QEMU', 'PRESENT', true, 90008, 'lab1', NULL, false, NULL, NULL, NULL, '349a0b0d3ae0003e', 'be60b9116bb859ae', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, 'b54db90fdb64daa1', NULL, NULL, NULL, '684867b281849998b01aca9fd369bbffee735bf4', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:40.805', '2026-12-30 21:16:41.448', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:21:01.855', '2026-12-30 21:25:30', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (8, 'debian-20261230.1-replica', NULL, 90007, '127.0.1.1', 'lab', 'lab2', 'QEMU', 'PRESENT', true, 90002, 'lab1', NULL, false, NULL, NULL, NULL, '9fcbb38eb75c1766', '086172451eaa1f59', '3d395d60efde718d', '3d395d60efde718d', 'VERIFIED', NULL, 'b54db90fdb64daa1', NULL, NULL, NULL, '7e578495cf95826a5e1614044af422d108799409', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:23.086', '2026-12-30 21:16:32.585', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:18:06.855', '2026-12-30 21:19:28', '2026-12-30 21:16:51', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (16, 'debian-20261230.2-replica', 'debian-stable', 90013, '127.0.1.1', 'lab', 'lab2', 'QEMU', 'PRESENT', true, 90008, 'lab1', NULL, false, NULL, NULL, NULL, '1b178cf9273953a6', 'b0caf36da58d9f40', '1d724fa24bebc0cf', '1d724fa24bebc0cf', 'VERIFIED', NULL, 'b54db90fdb64daa1', NULL, NULL, NULL, '0bf48cdbc3f98584aa328c50f538cc84192c54ad', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:31.299', '2026-12-30 21:16:32.59', '2026-12-30 21:27:16.855', NULL, NULL, '2026-12-30 21:21:01.855', '2026-12-30 21:22:26', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (14, 'debian-20261230.2-replica', 'debian-stable', 90010, '127.0.2.1', 'edge', 'edge1', 'QEMU', 'PRESENT', true, 90009, 'edge1', NULL, false, NULL, NULL, NULL, 'bb2636afd6ef78f2', '1778bf0f66369fb4', 'd33543ee6e3e7e7f', '1d724fa24bebc0cf', 'VERIFIED', NULL, 'b54db90fdb64daa1', '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"description":"template-hub-settings: b54db90fdb64daa1"}', NULL, NULL, '9c133774560c52108fc4a654c9c93cd109df7023', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:31.025', '2026-12-30 21:16:32.337', '2026-12-30 21:25:41.94', NULL, NULL, '2026-12-30 21:22:25.94', '2026-12-30 21:22:26', '2026-12-30 21:19:45', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (10, 'debian-20261230.1-replica', NULL, 90004, '127.0.2.1', 'edge', 'edge1', 'QEMU', 'PRESENT', true, 90003, 'edge1', NULL, false, NULL, NULL, NULL, '5c266b493ade5353', '5d21a7c36bc648a7', '7b449b542bb547bc', '3d395d60efde718d', 'VERIFIED', NULL, 'b54db90fdb64daa1', '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"description":"template-hub-settings: b54db90fdb64daa1"}', NULL, NULL, '250d55f3e7543e71d5d3a9d3e1dfcc03880595f7', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:23.301', '2026-12-30 21:16:32.331', '2026-12-30 21:25:41.94', NULL, NULL, '2026-12-30 21:19:27.91', '2026-12-30 21:19:28', '2026-12-30 21:16:51', NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (1, 'router', NULL, 9000, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, '89a42549ad822e94', NULL, NULL, '89a42549ad822e94', 'VERIFIED', NULL, NULL, '{"settings":{"boot":"c71a50b860030e2b","net0":"85c35c0356872a25","net0.bridge":"d6291f083dede93d","scsi0":"e3b0c44298fc1c14"},"disks":["scsi0"],"cards":[{"key":"net0","bridge":"vmbr1"}]}', NULL, NULL, 'a5c85982ef6b097bdfa6db6da31299019ec21da2', 1073741824, 'data', false, true, NULL, NULL, NULL, '', NULL, false, '2026-12-30 21:16:13.855', '2026-12-30 21:16:13.484', '2026-12-30 21:27:16.855', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (2, 'alpine-3', NULL, 9100, '127.0.1.1', 'lab', 'lab1', 'LXC', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, '878ba5caa05543c8', NULL, NULL, '878ba5caa05543c8', 'VERIFIED', NULL, NULL, '{"settings":{"rootfs":"e3b0c44298fc1c14"},"disks":["rootfs"],"cards":[]}', NULL, NULL, '763424313d9854b5f79e3ed2fa7bd7ceced8e3f8', 1073741824, 'data', false, true, NULL, NULL, NULL, '', NULL, false, '2026-12-30 21:16:13.855', '2026-12-30 21:16:13.484', '2026-12-30 21:27:16.855', NULL, NULL, NULL, '1970-01-01 00:00:00', NULL, 1, NULL, NULL, NULL, DEFAULT, 'data');
+INSERT INTO public.templates VALUES (5, 'debian-20261230.1', NULL, 90002, '127.0.1.1', 'lab', 'lab1', 'QEMU', 'PRESENT', false, NULL, NULL, NULL, false, NULL, NULL, NULL, '3d395d60efde718d', '0e962afcc47906d6', NULL, '3d395d60efde718d', 'VERIFIED', NULL, NULL, '{"settings":{"agent":"5feceb66ffc86f38","boot":"c71a50b860030e2b","ciupgrade":"5feceb66ffc86f38","ciuser":"8c6976e5b5410415","cores":"d4735e3a265e16ee","cpu":"434a0de8bf5e2c7f","ipconfig0":"a5ff1e202dc547f5","memory":"bfa0ec8bdf294654","net0":"85c35c0356872a25","net0.bridge":"4447c55f4245e8fe","ostype":"604636e594597f4b","scsi0":"415a1ea165889d3d","scsi1":"45149c9a7fb7addd","scsihw":"39d9e5a6d2f5f1c5","serial0":"47dd56c2c7a7f7aa","vga":"f656e473a47e787d"},"disks":["scsi0"],"cards":[{"key":"net0","bridge":"vmbr0"}]}', NULL, NULL, 'ccb30a8fb5ca3e1dead207215af86b8c076bdc09', 4294967296, 'data', false, true, 2, 2147483648, 'l26', '', NULL, false, '2026-12-30 21:16:17.39', '2026-12-30 21:16:27.744', '2026-12-30 21:27:16.855', NULL, NULL, NULL, NULL, '2026-12-30 21:16:51', 2, NULL, NULL, NULL, DEFAULT, 'data');
+
+
+INSERT INTO public.webhook_deliveries VALUES (1, 1, 1, 0, 1, NULL, '2026-12-30 21:16:13.855', NULL, 204, NULL, '2026-12-30 21:16:13.855');
+INSERT INTO public.webhook_deliveries VALUES (2, 1, 2, 0, 1, NULL, '2026-12-30 21:16:13.855', NULL, 204, NULL, '2026-12-30 21:16:13.855');
+INSERT INTO public.webhook_deliveries VALUES (3, 1, 0, 1, 1, NULL, '2026-12-30 21:16:13.855', NULL, 204, NULL, '2026-12-30 21:16:13.855');
+INSERT INTO public.webhook_deliveries VALUES (4, 1, 3, 0, 1, NULL, '2026-12-30 21:16:28.217', NULL, 204, NULL, '2026-12-30 21:16:27.855');
+INSERT INTO public.webhook_deliveries VALUES (5, 1, 4, 0, 1, NULL, '2026-12-30 21:16:38.217', NULL, 204, NULL, '2026-12-30 21:16:38.217');
+INSERT INTO public.webhook_deliveries VALUES (6, 1, 0, 2, 1, NULL, '2026-12-30 21:16:40.217', NULL, 204, NULL, '2026-12-30 21:16:38.217');
+INSERT INTO public.webhook_deliveries VALUES (7, 1, 0, 3, 1, NULL, '2026-12-30 21:16:41.855', NULL, 204, NULL, '2026-12-30 21:16:38.217');
+INSERT INTO public.webhook_deliveries VALUES (8, 1, 0, 4, 1, NULL, '2026-12-30 21:16:41.855', NULL, 204, NULL, '2026-12-30 21:16:38.217');
+INSERT INTO public.webhook_deliveries VALUES (9, 1, 5, 0, 1, NULL, '2026-12-30 21:17:59.855', NULL, 204, NULL, '2026-12-30 21:17:59.855');
+INSERT INTO public.webhook_deliveries VALUES (10, 1, 0, 5, 1, NULL, '2026-12-30 21:17:59.855', NULL, 204, NULL, '2026-12-30 21:17:59.855');
+INSERT INTO public.webhook_deliveries VALUES (11, 1, 0, 6, 1, NULL, '2026-12-30 21:17:59.855', NULL, 204, NULL, '2026-12-30 21:17:59.855');
+INSERT INTO public.webhook_deliveries VALUES (12, 1, 6, 0, 1, NULL, '2026-12-30 21:18:53.91', NULL, 204, NULL, '2026-12-30 21:18:53.855');
+INSERT INTO public.webhook_deliveries VALUES (13, 1, 7, 0, 1, NULL, '2026-12-30 21:18:56.855', NULL, 204, NULL, '2026-12-30 21:18:55.91');
+INSERT INTO public.webhook_deliveries VALUES (14, 1, 0, 7, 1, NULL, '2026-12-30 21:18:56.855', NULL, 204, NULL, '2026-12-30 21:18:55.91');
+INSERT INTO public.webhook_deliveries VALUES (15, 1, 0, 8, 1, NULL, '2026-12-30 21:18:57.186', NULL, 204, NULL, '2026-12-30 21:18:55.91');
+INSERT INTO public.webhook_deliveries VALUES (16, 1, 0, 9, 1, NULL, '2026-12-30 21:18:57.91', NULL, 204, NULL, '2026-12-30 21:18:55.91');
+INSERT INTO public.webhook_deliveries VALUES (17, 1, 0, 10, 1, NULL, '2026-12-30 21:19:15.91', NULL, 204, NULL, '2026-12-30 21:19:13.91');
+INSERT INTO public.webhook_deliveries VALUES (18, 1, 0, 11, 1, NULL, '2026-12-30 21:19:15.91', NULL, 204, NULL, '2026-12-30 21:19:13.91');
+INSERT INTO public.webhook_deliveries VALUES (19, 1, 0, 12, 1, NULL, '2026-12-30 21:19:27.91', NULL, 204, NULL, '2026-12-30 21:19:27.91');
+INSERT INTO public.webhook_deliveries VALUES (20, 1, 8, 0, 1, NULL, '2026-12-30 21:19:33.91', NULL, 204, NULL, '2026-12-30 21:19:31.91');
+INSERT INTO public.webhook_deliveries VALUES (21, 1, 9, 0, 1, NULL, '2026-12-30 21:19:35.91', NULL, 204, NULL, '2026-12-30 21:19:31.91');
+INSERT INTO public.webhook_deliveries VALUES (22, 1, 10, 0, 1, NULL, '2026-12-30 21:19:36.855', NULL, 204, NULL, '2026-12-30 21:19:31.91');
+INSERT INTO public.webhook_deliveries VALUES (23, 1, 0, 13, 1, NULL, '2026-12-30 21:19:36.855', NULL, 204, NULL, '2026-12-30 21:19:31.91');
+INSERT INTO public.webhook_deliveries VALUES (24, 1, 0, 14, 1, NULL, '2026-12-30 21:19:37.91', NULL, 204, NULL, '2026-12-30 21:19:31.91');
+INSERT INTO public.webhook_deliveries VALUES (25, 1, 11, 0, 1, NULL, '2026-12-30 21:20:51.91', NULL, 204, NULL, '2026-12-30 21:20:51.91');
+INSERT INTO public.webhook_deliveries VALUES (26, 1, 0, 15, 1, NULL, '2026-12-30 21:20:51.91', NULL, 204, NULL, '2026-12-30 21:20:51.91');
+INSERT INTO public.webhook_deliveries VALUES (27, 1, 0, 16, 1, NULL, '2026-12-30 21:20:51.91', NULL, 204, NULL, '2026-12-30 21:20:51.91');
+INSERT INTO public.webhook_deliveries VALUES (28, 1, 12, 0, 1, NULL, '2026-12-30 21:21:49.91', NULL, 204, NULL, '2026-12-30 21:21:47.91');
+INSERT INTO public.webhook_deliveries VALUES (29, 1, 13, 0, 1, NULL, '2026-12-30 21:21:51.91', NULL, 204, NULL, '2026-12-30 21:21:51.91');
+INSERT INTO public.webhook_deliveries VALUES (30, 1, 0, 17, 1, NULL, '2026-12-30 21:21:51.91', NULL, 204, NULL, '2026-12-30 21:21:51.91');
+INSERT INTO public.webhook_deliveries VALUES (31, 1, 0, 18, 1, NULL, '2026-12-30 21:21:51.94', NULL, 204, NULL, '2026-12-30 21:21:51.91');
+INSERT INTO public.webhook_deliveries VALUES (32, 1, 14, 0, 1, NULL, '2026-12-30 21:21:53.94', NULL, 204, NULL, '2026-12-30 21:21:53.94');
+INSERT INTO public.webhook_deliveries VALUES (33, 1, 0, 19, 1, NULL, '2026-12-30 21:21:55.94', NULL, 204, NULL, '2026-12-30 21:21:55.94');
+INSERT INTO public.webhook_deliveries VALUES (34, 1, 0, 20, 1, NULL, '2026-12-30 21:22:12.91', NULL, 204, NULL, '2026-12-30 21:22:11.94');
+INSERT INTO public.webhook_deliveries VALUES (35, 1, 0, 21, 1, NULL, '2026-12-30 21:22:13.94', NULL, 204, NULL, '2026-12-30 21:22:11.94');
+INSERT INTO public.webhook_deliveries VALUES (36, 1, 0, 22, 1, NULL, '2026-12-30 21:22:21.94', NULL, 204, NULL, '2026-12-30 21:22:21.94');
+INSERT INTO public.webhook_deliveries VALUES (37, 1, 15, 0, 1, NULL, '2026-12-30 21:22:29.94', NULL, 204, NULL, '2026-12-30 21:22:29.94');
+INSERT INTO public.webhook_deliveries VALUES (38, 1, 16, 0, 1, NULL, '2026-12-30 21:22:29.94', NULL, 204, NULL, '2026-12-30 21:22:29.94');
+INSERT INTO public.webhook_deliveries VALUES (39, 1, 17, 0, 1, NULL, '2026-12-30 21:22:29.94', NULL, 204, NULL, '2026-12-30 21:22:29.94');
+INSERT INTO public.webhook_deliveries VALUES (40, 1, 0, 23, 1, NULL, '2026-12-30 21:22:33.94', NULL, 204, NULL, '2026-12-30 21:22:31.94');
+INSERT INTO public.webhook_deliveries VALUES (41, 1, 0, 24, 1, NULL, '2026-12-30 21:22:35.94', NULL, 204, NULL, '2026-12-30 21:22:31.94');
+INSERT INTO public.webhook_deliveries VALUES (42, 1, 18, 0, 1, NULL, '2026-12-30 21:23:51.94', NULL, 204, NULL, '2026-12-30 21:23:51.94');
+INSERT INTO public.webhook_deliveries VALUES (43, 1, 0, 25, 1, NULL, '2026-12-30 21:23:51.94', NULL, 204, NULL, '2026-12-30 21:23:51.94');
+INSERT INTO public.webhook_deliveries VALUES (44, 1, 0, 26, 1, NULL, '2026-12-30 21:23:51.94', NULL, 204, NULL, '2026-12-30 21:23:51.94');
+INSERT INTO public.webhook_deliveries VALUES (45, 1, 19, 0, 1, NULL, '2026-12-30 21:24:45.824', NULL, 204, NULL, '2026-12-30 21:24:43.94');
+INSERT INTO public.webhook_deliveries VALUES (46, 1, 20, 0, 1, NULL, '2026-12-30 21:24:47.824', NULL, 204, NULL, '2026-12-30 21:24:47.824');
+INSERT INTO public.webhook_deliveries VALUES (47, 1, 0, 27, 1, NULL, '2026-12-30 21:24:47.824', NULL, 204, NULL, '2026-12-30 21:24:47.824');
+INSERT INTO public.webhook_deliveries VALUES (48, 1, 0, 28, 1, NULL, '2026-12-30 21:24:47.824', NULL, 204, NULL, '2026-12-30 21:24:47.824');
+INSERT INTO public.webhook_deliveries VALUES (49, 1, 21, 0, 1, NULL, '2026-12-30 21:24:53.824', NULL, 204, NULL, '2026-12-30 21:24:53.824');
+INSERT INTO public.webhook_deliveries VALUES (50, 1, 0, 29, 1, NULL, '2026-12-30 21:24:53.824', NULL, 204, NULL, '2026-12-30 21:24:53.824');
+INSERT INTO public.webhook_deliveries VALUES (51, 1, 0, 30, 1, NULL, '2026-12-30 21:25:11.824', NULL, 204, NULL, '2026-12-30 21:25:11.824');
+INSERT INTO public.webhook_deliveries VALUES (52, 1, 0, 31, 1, NULL, '2026-12-30 21:25:11.824', NULL, 204, NULL, '2026-12-30 21:25:11.824');
+INSERT INTO public.webhook_deliveries VALUES (53, 1, 22, 0, 1, NULL, '2026-12-30 21:25:23.824', NULL, 204, NULL, '2026-12-30 21:25:23.824');
+INSERT INTO public.webhook_deliveries VALUES (54, 1, 23, 0, 1, NULL, '2026-12-30 21:25:23.824', NULL, 204, NULL, '2026-12-30 21:25:23.824');
+INSERT INTO public.webhook_deliveries VALUES (55, 1, 0, 32, 1, NULL, '2026-12-30 21:25:23.824', NULL, 204, NULL, '2026-12-30 21:25:23.824');
+INSERT INTO public.webhook_deliveries VALUES (56, 1, 0, 33, 1, NULL, '2026-12-30 21:25:25.824', NULL, 204, NULL, '2026-12-30 21:25:25.824');
+INSERT INTO public.webhook_deliveries VALUES (57, 1, 24, 0, 1, NULL, '2026-12-30 21:25:31.855', NULL, 204, NULL, '2026-12-30 21:25:31.824');
+INSERT INTO public.webhook_deliveries VALUES (58, 1, 25, 0, 1, NULL, '2026-12-30 21:25:31.923', NULL, 204, NULL, '2026-12-30 21:25:31.824');
+INSERT INTO public.webhook_deliveries VALUES (59, 1, 0, 34, 1, NULL, '2026-12-30 21:25:31.923', NULL, 204, NULL, '2026-12-30 21:25:31.824');
+INSERT INTO public.webhook_deliveries VALUES (60, 1, 26, 0, 1, NULL, '2026-12-30 21:25:33.923', NULL, 204, NULL, '2026-12-30 21:25:33.923');
+INSERT INTO public.webhook_deliveries VALUES (61, 1, 0, 35, 1, NULL, '2026-12-30 21:25:33.923', NULL, 204, NULL, '2026-12-30 21:25:33.923');
+INSERT INTO public.webhook_deliveries VALUES (62, 1, 27, 0, 1, NULL, '2026-12-30 21:25:49.927', NULL, 204, NULL, '2026-12-30 21:25:49.923');
+INSERT INTO public.webhook_deliveries VALUES (63, 1, 28, 0, 1, NULL, '2026-12-30 21:25:49.94', NULL, 204, NULL, '2026-12-30 21:25:49.923');
+INSERT INTO public.webhook_deliveries VALUES (64, 1, 0, 36, 1, NULL, '2026-12-30 21:25:53.94', NULL, 204, NULL, '2026-12-30 21:25:51.94');
+INSERT INTO public.webhook_deliveries VALUES (66, 1, 0, 37, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:27:17.94');
+INSERT INTO public.webhook_deliveries VALUES (67, 1, 0, 38, 0, NULL, NULL, NULL, NULL, NULL, '2026-12-30 21:27:17.94');
+INSERT INTO public.webhook_deliveries VALUES (65, 1, 29, 0, 1, '2026-12-30 21:27:21.736', NULL, NULL, 503, 'The receiver returned HTTP 503.', '2026-12-30 21:27:17.94');
+
+
+INSERT INTO public.webhooks VALUES (1, 'http://127.0.0.1:40397/hook', 'JSON', 'sealed:v1:7d4cf1a13cda:V2icqrdImu-DEPbtiTwaSKb40MqVaT2i30a_ivcCCesSg-AEO9WQ50VLOOIKfH4fsfqKMnr-6SpDWG--htM', '', '', NULL, true, 29, 38, '2026-12-30 21:16:11.855', '2026-12-30 21:16:12.989');
+
+
+SELECT pg_catalog.setval('public.api_tokens_id_seq', 1, true);
+
+
+SELECT pg_catalog.setval('public.audit_events_id_seq', 16, true);
+
+
+SELECT pg_catalog.setval('public.channel_moves_id_seq', 7, true);
+
+
+SELECT pg_catalog.setval('public.class_machines_id_seq', 3, true);
+
+
+SELECT pg_catalog.setval('public.classes_id_seq', 1, true);
+
+
+SELECT pg_catalog.setval('public.families_id_seq', 2, true);
+
+
+SELECT pg_catalog.setval('public.family_channels_id_seq', 4, true);
+
+
+SELECT pg_catalog.setval('public.family_versions_id_seq', 5, true);
+
+
+SELECT pg_catalog.setval('public.hub_events_id_seq', 38, true);
+
+
+SELECT pg_catalog.setval('public.image_builds_id_seq', 4, true);
+
+
+SELECT pg_catalog.setval('public.leftover_guests_id_seq', 1, false);
+
+
+SELECT pg_catalog.setval('public.nodes_id_seq', 3, true);
+
+
+SELECT pg_catalog.setval('public.plan_blockers_id_seq', 1, true);
+
+
+SELECT pg_catalog.setval('public.replication_runs_id_seq', 26, true);
+
+
+SELECT pg_catalog.setval('public.replication_steps_id_seq', 30, true);
+
+
+SELECT pg_catalog.setval('public.storages_id_seq', 6, true);
+
+
+SELECT pg_catalog.setval('public.template_changes_id_seq', 29, true);
+
+
+SELECT pg_catalog.setval('public.templates_id_seq', 23, true);
+
+
+SELECT pg_catalog.setval('public.webhook_deliveries_id_seq', 67, true);
+
+
+SELECT pg_catalog.setval('public.webhooks_id_seq', 1, true);
+
+
+ALTER TABLE ONLY public._prisma_migrations
+    ADD CONSTRAINT _prisma_migrations_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.api_tokens
+    ADD CONSTRAINT api_tokens_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.applied_tags
+    ADD CONSTRAINT applied_tags_pkey PRIMARY KEY (cluster_id, vmid);
+
+
+ALTER TABLE ONLY public.audit_events
+    ADD CONSTRAINT audit_events_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.changed_rows
+    ADD CONSTRAINT changed_rows_pkey PRIMARY KEY (kind, row_key);
+
+
+ALTER TABLE ONLY public.channel_moves
+    ADD CONSTRAINT channel_moves_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.class_machines
+    ADD CONSTRAINT class_machines_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.classes
+    ADD CONSTRAINT classes_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.clusters
+    ADD CONSTRAINT clusters_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.families
+    ADD CONSTRAINT families_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.family_channels
+    ADD CONSTRAINT family_channels_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.family_versions
+    ADD CONSTRAINT family_versions_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.hub_events
+    ADD CONSTRAINT hub_events_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.idempotent_results
+    ADD CONSTRAINT idempotent_results_pkey PRIMARY KEY (key);
+
+
+ALTER TABLE ONLY public.image_builds
+    ADD CONSTRAINT image_builds_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.leases
+    ADD CONSTRAINT leases_pkey PRIMARY KEY (name);
+
+
+ALTER TABLE ONLY public.leftover_guests
+    ADD CONSTRAINT leftover_guests_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.link_states
+    ADD CONSTRAINT link_states_pkey PRIMARY KEY (from_id, to_id);
+
+
+ALTER TABLE ONLY public.nodes
+    ADD CONSTRAINT nodes_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.pending_original_removals
+    ADD CONSTRAINT pending_original_removals_pkey PRIMARY KEY (template_id);
+
+
+ALTER TABLE ONLY public.pending_removals
+    ADD CONSTRAINT pending_removals_pkey PRIMARY KEY (cluster_id, vmid);
+
+
+ALTER TABLE ONLY public.plan_blockers
+    ADD CONSTRAINT plan_blockers_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.problem_records
+    ADD CONSTRAINT problem_records_pkey PRIMARY KEY (key);
+
+
+ALTER TABLE ONLY public.recovery_states
+    ADD CONSTRAINT recovery_states_pkey PRIMARY KEY (cluster_id);
+
+
+ALTER TABLE ONLY public.replication_policies
+    ADD CONSTRAINT replication_policies_pkey PRIMARY KEY (cluster_id);
+
+
+ALTER TABLE ONLY public.replication_runs
+    ADD CONSTRAINT replication_runs_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.replication_steps
+    ADD CONSTRAINT replication_steps_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.revoked_builds
+    ADD CONSTRAINT revoked_builds_pkey PRIMARY KEY (build_id);
+
+
+ALTER TABLE ONLY public.revoked_sessions
+    ADD CONSTRAINT revoked_sessions_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.servers
+    ADD CONSTRAINT servers_pkey PRIMARY KEY (owner);
+
+
+ALTER TABLE ONLY public.stage_failures
+    ADD CONSTRAINT stage_failures_pkey PRIMARY KEY (stage);
+
+
+ALTER TABLE ONLY public.storages
+    ADD CONSTRAINT storages_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.template_changes
+    ADD CONSTRAINT template_changes_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.templates
+    ADD CONSTRAINT templates_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.version_clones
+    ADD CONSTRAINT version_clones_pkey PRIMARY KEY (version_id, cluster_id, vmid);
+
+
+ALTER TABLE ONLY public.webhook_deliveries
+    ADD CONSTRAINT webhook_deliveries_pkey PRIMARY KEY (id);
+
+
+ALTER TABLE ONLY public.webhooks
+    ADD CONSTRAINT webhooks_pkey PRIMARY KEY (id);
+
+
+CREATE INDEX applied_tags_family_idx ON public.applied_tags USING btree (family);
+
+
+CREATE INDEX audit_events_at_idx ON public.audit_events USING btree (at);
+
+
+CREATE INDEX changed_rows_position_idx ON public.changed_rows USING btree ("position");
+
+
+CREATE INDEX channel_moves_family_id_channel_idx ON public.channel_moves USING btree (family_id, channel);
+
+
+CREATE INDEX class_machines_class_id_idx ON public.class_machines USING btree (class_id);
+
+
+CREATE INDEX class_machines_cluster_id_vmid_idx ON public.class_machines USING btree (cluster_id, vmid);
+
+
+CREATE UNIQUE INDEX classes_join_token_key ON public.classes USING btree (join_token);
+
+
+CREATE INDEX classes_name_idx ON public.classes USING btree (name);
+
+
+CREATE INDEX clusters_host_idx ON public.clusters USING btree (host);
+
+
+CREATE INDEX clusters_identity_idx ON public.clusters USING btree (identity);
+
+
+CREATE UNIQUE INDEX families_name_key ON public.families USING btree (name);
+
+
+CREATE UNIQUE INDEX family_channels_family_id_name_key ON public.family_channels USING btree (family_id, name);
+
+
+CREATE INDEX family_channels_version_id_idx ON public.family_channels USING btree (version_id);
+
+
+CREATE UNIQUE INDEX family_versions_family_id_name_key ON public.family_versions USING btree (family_id, name);
+
+
+CREATE INDEX hub_events_at_idx ON public.hub_events USING btree (at);
+
+
+CREATE INDEX idempotent_results_created_at_idx ON public.idempotent_results USING btree (created_at);
+
+
+CREATE INDEX image_builds_family_idx ON public.image_builds USING btree (family);
+
+
+CREATE INDEX image_builds_run_id_idx ON public.image_builds USING btree (run_id);
+
+
+CREATE UNIQUE INDEX image_builds_token_key ON public.image_builds USING btree (token);
+
+
+CREATE INDEX leftover_guests_class_id_idx ON public.leftover_guests USING btree (class_id);
+
+
+CREATE UNIQUE INDEX leftover_guests_cluster_id_vmid_key ON public.leftover_guests USING btree (cluster_id, vmid);
+
+
+CREATE UNIQUE INDEX nodes_cluster_id_name_key ON public.nodes USING btree (cluster_id, name);
+
+
+CREATE INDEX plan_blockers_cluster_id_idx ON public.plan_blockers USING btree (cluster_id);
+
+
+CREATE INDEX plan_blockers_template_id_idx ON public.plan_blockers USING btree (template_id);
+
+
+CREATE INDEX replication_runs_class_id_idx ON public.replication_runs USING btree (class_id);
+
+
+CREATE INDEX replication_runs_cluster_id_status_idx ON public.replication_runs USING btree (cluster_id, status);
+
+
+CREATE INDEX replication_runs_family_idx ON public.replication_runs USING btree (family);
+
+
+CREATE UNIQUE INDEX replication_runs_idempotency_key_key ON public.replication_runs USING btree (idempotency_key);
+
+
+CREATE INDEX replication_steps_cluster_id_phase_idx ON public.replication_steps USING btree (cluster_id, phase);
+
+
+CREATE INDEX replication_steps_cluster_id_source_vmid_target_node_idx ON public.replication_steps USING btree (cluster_id, source_vmid, target_node);
+
+
+CREATE INDEX replication_steps_remote_cluster_id_idx ON public.replication_steps USING btree (remote_cluster_id);
+
+
+CREATE INDEX replication_steps_run_id_idx ON public.replication_steps USING btree (run_id);
+
+
+CREATE UNIQUE INDEX replication_steps_token_key ON public.replication_steps USING btree (token);
+
+
+CREATE UNIQUE INDEX storages_cluster_id_node_name_key ON public.storages USING btree (cluster_id, node, name);
+
+
+CREATE INDEX template_changes_at_idx ON public.template_changes USING btree (at);
+
+
+CREATE INDEX template_changes_template_id_idx ON public.template_changes USING btree (template_id);
+
+
+CREATE INDEX templates_build_id_version_id_idx ON public.templates USING btree (build_id, version_id);
+
+
+CREATE INDEX templates_class_id_idx ON public.templates USING btree (class_id);
+
+
+CREATE UNIQUE INDEX templates_cluster_id_cluster_ip_node_proxmox_vmid_key ON public.templates USING btree (cluster_id, cluster_ip, node, proxmox_vmid);
+
+
+CREATE INDEX templates_cluster_id_is_replica_idx ON public.templates USING btree (cluster_id, is_replica);
+
+
+CREATE INDEX templates_cluster_id_proxmox_vmid_idx ON public.templates USING btree (cluster_id, proxmox_vmid);
+
+
+CREATE INDEX templates_cluster_id_source_vmid_node_idx ON public.templates USING btree (cluster_id, source_vmid, node);
+
+
+CREATE INDEX templates_cluster_ip_node_proxmox_vmid_idx ON public.templates USING btree (cluster_ip, node, proxmox_vmid);
+
+
+CREATE INDEX templates_counted_idx ON public.templates USING btree (cluster_id, node, is_replica, is_class_template, state, cluster_ip, disk_bytes);
+
+
+CREATE INDEX templates_name_idx ON public.templates USING btree (name);
+
+
+CREATE INDEX templates_node_idx ON public.templates USING btree (node);
+
+
+CREATE INDEX templates_proxmox_name_idx ON public.templates USING btree (proxmox_name);
+
+
+CREATE INDEX templates_proxmox_vmid_idx ON public.templates USING btree (proxmox_vmid);
+
+
+CREATE INDEX templates_source_vmid_idx ON public.templates USING btree (source_vmid);
+
+
+CREATE INDEX templates_version_id_idx ON public.templates USING btree (version_id);
+
+
+CREATE UNIQUE INDEX uix_cluster_node_vmid ON public.templates USING btree (cluster_ip, node, proxmox_vmid) WHERE (cluster_id IS NULL);
+
+
+CREATE INDEX webhook_deliveries_delivered_at_failed_at_not_before_idx ON public.webhook_deliveries USING btree (delivered_at, failed_at, not_before);
+
+
+CREATE UNIQUE INDEX webhook_deliveries_webhook_id_change_id_event_id_key ON public.webhook_deliveries USING btree (webhook_id, change_id, event_id);
+
+
+CREATE TRIGGER noted_applied_tags_placements_rows AFTER INSERT OR DELETE ON public.applied_tags FOR EACH ROW EXECUTE FUNCTION public.noted_applied_tags_placements();
+
+
+CREATE TRIGGER noted_applied_tags_placements_update AFTER UPDATE ON public.applied_tags FOR EACH ROW WHEN (((old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.vmid IS DISTINCT FROM new.vmid) OR (old.generation IS DISTINCT FROM new.generation) OR (old.wanted IS DISTINCT FROM new.wanted) OR (old.channels IS DISTINCT FROM new.channels) OR (old.failures IS DISTINCT FROM new.failures) OR (old.error_code IS DISTINCT FROM new.error_code) OR (old.error_message IS DISTINCT FROM new.error_message) OR (old.retry_at IS DISTINCT FROM new.retry_at) OR (old.family IS DISTINCT FROM new.family))) EXECUTE FUNCTION public.noted_applied_tags_placements();
+
+
+CREATE TRIGGER noted_clusters_cluster_rows AFTER INSERT OR DELETE ON public.clusters FOR EACH ROW EXECUTE FUNCTION public.noted_clusters_cluster();
+
+
+CREATE TRIGGER noted_clusters_cluster_update AFTER UPDATE ON public.clusters FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.name IS DISTINCT FROM new.name) OR (old.host IS DISTINCT FROM new.host) OR (old.port IS DISTINCT FROM new.port) OR (old.configured IS DISTINCT FROM new.configured) OR (old.pve_name IS DISTINCT FROM new.pve_name) OR (old.version IS DISTINCT FROM new.version) OR (old.quorate IS DISTINCT FROM new.quorate) OR (old.certificate_expires_at IS DISTINCT FROM new.certificate_expires_at) OR (old.identity IS DISTINCT FROM new.identity) OR (old.trust IS DISTINCT FROM new.trust) OR (old.first_use IS DISTINCT FROM new.first_use) OR (old.scan_findings IS DISTINCT FROM new.scan_findings) OR (old.last_vmids IS DISTINCT FROM new.last_vmids) OR (old.paused IS DISTINCT FROM new.paused) OR (old.paused_at IS DISTINCT FROM new.paused_at) OR (old.paused_by IS DISTINCT FROM new.paused_by) OR (old.status IS DISTINCT FROM new.status) OR (old.status_since IS DISTINCT FROM new.status_since) OR (old.last_scan_started_at IS DISTINCT FROM new.last_scan_started_at) OR (old.last_scan_at IS DISTINCT FROM new.last_scan_at) OR (old.last_error_at IS DISTINCT FROM new.last_error_at) OR (old.last_error_code IS DISTINCT FROM new.last_error_code) OR (old.last_error_message IS DISTINCT FROM new.last_error_message) OR (old.measures IS DISTINCT FROM new.measures) OR (old.created_at IS DISTINCT FROM new.created_at) OR (old.pin_expires_at IS DISTINCT FROM new.pin_expires_at) OR (old.reference_host IS DISTINCT FROM new.reference_host) OR (old.token_expires_at IS DISTINCT FROM new.token_expires_at) OR (old.file_policy IS DISTINCT FROM new.file_policy) OR (old.namesakes IS DISTINCT FROM new.namesakes) OR (old.used_aliases IS DISTINCT FROM new.used_aliases) OR (old.scan_interval_seconds IS DISTINCT FROM new.scan_interval_seconds) OR (old.removed IS DISTINCT FROM new.removed) OR (old.due_work IS DISTINCT FROM new.due_work))) EXECUTE FUNCTION public.noted_clusters_cluster();
+
+
+CREATE TRIGGER noted_clusters_placements_rows AFTER INSERT OR DELETE ON public.clusters FOR EACH ROW EXECUTE FUNCTION public.noted_clusters_placements();
+
+
+CREATE TRIGGER noted_clusters_placements_update AFTER UPDATE ON public.clusters FOR EACH ROW WHEN (((old.quorate IS DISTINCT FROM new.quorate) OR (old.status IS DISTINCT FROM new.status) OR (old.file_policy IS DISTINCT FROM new.file_policy) OR (old.namesakes IS DISTINCT FROM new.namesakes) OR (old.used_aliases IS DISTINCT FROM new.used_aliases) OR (old.removed IS DISTINCT FROM new.removed) OR (old.due_work IS DISTINCT FROM new.due_work))) EXECUTE FUNCTION public.noted_clusters_placements();
+
+
+CREATE TRIGGER noted_families_family_rows AFTER INSERT OR DELETE ON public.families FOR EACH ROW EXECUTE FUNCTION public.noted_families_family();
+
+
+CREATE TRIGGER noted_families_family_update AFTER UPDATE ON public.families FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.name IS DISTINCT FROM new.name) OR (old.spec IS DISTINCT FROM new.spec) OR (old.from_file IS DISTINCT FROM new.from_file) OR (old.dormant IS DISTINCT FROM new.dormant) OR (old.priority IS DISTINCT FROM new.priority) OR (old.warnings IS DISTINCT FROM new.warnings) OR (old.created_at IS DISTINCT FROM new.created_at))) EXECUTE FUNCTION public.noted_families_family();
+
+
+CREATE TRIGGER noted_family_channels_family_rows AFTER INSERT OR DELETE ON public.family_channels FOR EACH ROW EXECUTE FUNCTION public.noted_family_channels_family();
+
+
+CREATE TRIGGER noted_family_channels_family_update AFTER UPDATE ON public.family_channels FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.family_id IS DISTINCT FROM new.family_id) OR (old.name IS DISTINCT FROM new.name) OR (old.version_id IS DISTINCT FROM new.version_id) OR (old.moved_at IS DISTINCT FROM new.moved_at))) EXECUTE FUNCTION public.noted_family_channels_family();
+
+
+CREATE TRIGGER noted_family_versions_family_rows AFTER INSERT OR DELETE ON public.family_versions FOR EACH ROW EXECUTE FUNCTION public.noted_family_versions_family();
+
+
+CREATE TRIGGER noted_family_versions_family_update AFTER UPDATE ON public.family_versions FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.family_id IS DISTINCT FROM new.family_id) OR (old.name IS DISTINCT FROM new.name) OR (old.builds IS DISTINCT FROM new.builds) OR (old.first_seen_at IS DISTINCT FROM new.first_seen_at) OR (old.ready_since IS DISTINCT FROM new.ready_since) OR (old.retired_at IS DISTINCT FROM new.retired_at) OR (old.kept_by_rules IS DISTINCT FROM new.kept_by_rules) OR (old.revoked_by_admin IS DISTINCT FROM new.revoked_by_admin) OR (old.revoked_from IS DISTINCT FROM new.revoked_from) OR (old.revokes_later IS DISTINCT FROM new.revokes_later) OR (old.revoked_reason IS DISTINCT FROM new.revoked_reason) OR (old.revoked_by IS DISTINCT FROM new.revoked_by))) EXECUTE FUNCTION public.noted_family_versions_family();
+
+
+CREATE TRIGGER noted_image_builds_placements_rows AFTER INSERT OR DELETE ON public.image_builds FOR EACH ROW EXECUTE FUNCTION public.noted_image_builds_placements();
+
+
+CREATE TRIGGER noted_image_builds_placements_update AFTER UPDATE ON public.image_builds FOR EACH ROW WHEN ((old.build_id IS DISTINCT FROM new.build_id)) EXECUTE FUNCTION public.noted_image_builds_placements();
+
+
+CREATE TRIGGER noted_link_states_placements_rows AFTER INSERT OR DELETE ON public.link_states FOR EACH ROW EXECUTE FUNCTION public.noted_link_states_placements();
+
+
+CREATE TRIGGER noted_link_states_placements_update AFTER UPDATE ON public.link_states FOR EACH ROW WHEN (((old.file_rules IS DISTINCT FROM new.file_rules) OR (old.paused_at IS DISTINCT FROM new.paused_at))) EXECUTE FUNCTION public.noted_link_states_placements();
+
+
+CREATE TRIGGER noted_nodes_cluster_rows AFTER INSERT OR DELETE ON public.nodes FOR EACH ROW EXECUTE FUNCTION public.noted_nodes_cluster();
+
+
+CREATE TRIGGER noted_nodes_cluster_update AFTER UPDATE ON public.nodes FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.name IS DISTINCT FROM new.name) OR (old.state IS DISTINCT FROM new.state) OR (old.version IS DISTINCT FROM new.version) OR (old.cpus IS DISTINCT FROM new.cpus) OR (old.memory_total IS DISTINCT FROM new.memory_total) OR (old.guests IS DISTINCT FROM new.guests) OR (old.last_error_code IS DISTINCT FROM new.last_error_code) OR (old.last_error_message IS DISTINCT FROM new.last_error_message))) EXECUTE FUNCTION public.noted_nodes_cluster();
+
+
+CREATE TRIGGER noted_nodes_placements_rows AFTER INSERT OR DELETE ON public.nodes FOR EACH ROW EXECUTE FUNCTION public.noted_nodes_placements();
+
+
+CREATE TRIGGER noted_nodes_placements_update AFTER UPDATE ON public.nodes FOR EACH ROW WHEN (((old.state IS DISTINCT FROM new.state) OR (old.last_error_code IS DISTINCT FROM new.last_error_code))) EXECUTE FUNCTION public.noted_nodes_placements();
+
+
+CREATE TRIGGER noted_plan_blockers_placements_rows AFTER INSERT OR DELETE ON public.plan_blockers FOR EACH ROW EXECUTE FUNCTION public.noted_plan_blockers_placements();
+
+
+CREATE TRIGGER noted_plan_blockers_placements_update AFTER UPDATE ON public.plan_blockers FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.template_id IS DISTINCT FROM new.template_id) OR (old.subject IS DISTINCT FROM new.subject) OR (old.node IS DISTINCT FROM new.node) OR (old.link_to IS DISTINCT FROM new.link_to) OR (old.kind IS DISTINCT FROM new.kind) OR (old.code IS DISTINCT FROM new.code) OR (old.message IS DISTINCT FROM new.message) OR (old.cause IS DISTINCT FROM new.cause) OR (old.basis IS DISTINCT FROM new.basis))) EXECUTE FUNCTION public.noted_plan_blockers_placements();
+
+
+CREATE TRIGGER noted_replication_policies_cluster_rows AFTER INSERT OR DELETE ON public.replication_policies FOR EACH ROW EXECUTE FUNCTION public.noted_replication_policies_cluster();
+
+
+CREATE TRIGGER noted_replication_policies_cluster_update AFTER UPDATE ON public.replication_policies FOR EACH ROW WHEN (((old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.policy IS DISTINCT FROM new.policy))) EXECUTE FUNCTION public.noted_replication_policies_cluster();
+
+
+CREATE TRIGGER noted_replication_policies_placements_rows AFTER INSERT OR DELETE ON public.replication_policies FOR EACH ROW EXECUTE FUNCTION public.noted_replication_policies_placements();
+
+
+CREATE TRIGGER noted_replication_policies_placements_update AFTER UPDATE ON public.replication_policies FOR EACH ROW WHEN (((old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.policy IS DISTINCT FROM new.policy))) EXECUTE FUNCTION public.noted_replication_policies_placements();
+
+
+CREATE TRIGGER noted_replication_runs_replicationrun_rows AFTER INSERT OR DELETE ON public.replication_runs FOR EACH ROW EXECUTE FUNCTION public.noted_replication_runs_replicationrun();
+
+
+CREATE TRIGGER noted_replication_runs_replicationrun_update AFTER UPDATE ON public.replication_runs FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.kind IS DISTINCT FROM new.kind) OR (old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.trigger IS DISTINCT FROM new.trigger) OR (old.status IS DISTINCT FROM new.status) OR (old.outcome IS DISTINCT FROM new.outcome) OR (old.request IS DISTINCT FROM new.request) OR (old.class_id IS DISTINCT FROM new.class_id) OR (old.family IS DISTINCT FROM new.family) OR (old.idempotency_key IS DISTINCT FROM new.idempotency_key) OR (old.steps_total IS DISTINCT FROM new.steps_total) OR (old.steps_done IS DISTINCT FROM new.steps_done) OR (old.steps_failed IS DISTINCT FROM new.steps_failed) OR (old.bytes_total IS DISTINCT FROM new.bytes_total) OR (old.bytes_done IS DISTINCT FROM new.bytes_done) OR (old.overlap_bytes IS DISTINCT FROM new.overlap_bytes) OR (old.bytes_per_second IS DISTINCT FROM new.bytes_per_second) OR (old.progress_at IS DISTINCT FROM new.progress_at) OR (old.error_code IS DISTINCT FROM new.error_code) OR (old.error_message IS DISTINCT FROM new.error_message) OR (old.cancel_requested_at IS DISTINCT FROM new.cancel_requested_at) OR (old.created_at IS DISTINCT FROM new.created_at) OR (old.started_at IS DISTINCT FROM new.started_at) OR (old.finished_at IS DISTINCT FROM new.finished_at))) EXECUTE FUNCTION public.noted_replication_runs_replicationrun();
+
+
+CREATE TRIGGER noted_replication_steps_replicationstep_rows AFTER INSERT OR DELETE ON public.replication_steps FOR EACH ROW EXECUTE FUNCTION public.noted_replication_steps_replicationstep();
+
+
+CREATE TRIGGER noted_replication_steps_replicationstep_update AFTER UPDATE ON public.replication_steps FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.run_id IS DISTINCT FROM new.run_id) OR (old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.kind IS DISTINCT FROM new.kind) OR (old.guest_kind IS DISTINCT FROM new.guest_kind) OR (old.phase IS DISTINCT FROM new.phase) OR (old.source_vmid IS DISTINCT FROM new.source_vmid) OR (old.source_node IS DISTINCT FROM new.source_node) OR (old.source_generation IS DISTINCT FROM new.source_generation) OR (old.clone_source_vmid IS DISTINCT FROM new.clone_source_vmid) OR (old.clone_source_node IS DISTINCT FROM new.clone_source_node) OR (old.target_node IS DISTINCT FROM new.target_node) OR (old.target_storage IS DISTINCT FROM new.target_storage) OR (old.method IS DISTINCT FROM new.method) OR (old.name IS DISTINCT FROM new.name) OR (old.vmid IS DISTINCT FROM new.vmid) OR (old.remote_cluster_id IS DISTINCT FROM new.remote_cluster_id) OR (old.remote_node IS DISTINCT FROM new.remote_node) OR (old.remote_vmid IS DISTINCT FROM new.remote_vmid) OR (old.remote_upid IS DISTINCT FROM new.remote_upid) OR (old.token IS DISTINCT FROM new.token) OR (old.upid IS DISTINCT FROM new.upid) OR (old.class_id IS DISTINCT FROM new.class_id) OR (old.replaces_vmid IS DISTINCT FROM new.replaces_vmid) OR (old.parameters IS DISTINCT FROM new.parameters) OR (old.basis IS DISTINCT FROM new.basis) OR (old.rejected_at IS DISTINCT FROM new.rejected_at) OR (old.attempts IS DISTINCT FROM new.attempts) OR (old.not_before IS DISTINCT FROM new.not_before) OR (old.bytes_total IS DISTINCT FROM new.bytes_total) OR (old.bytes_done IS DISTINCT FROM new.bytes_done) OR (old.bytes_per_second IS DISTINCT FROM new.bytes_per_second) OR (old.progress_at IS DISTINCT FROM new.progress_at) OR (old.error_code IS DISTINCT FROM new.error_code) OR (old.error_message IS DISTINCT FROM new.error_message) OR (old.error_detail IS DISTINCT FROM new.error_detail) OR (old.created_at IS DISTINCT FROM new.created_at) OR (old.started_at IS DISTINCT FROM new.started_at) OR (old.finished_at IS DISTINCT FROM new.finished_at) OR (old.error_cause IS DISTINCT FROM new.error_cause) OR (old.waiting_for IS DISTINCT FROM new.waiting_for))) EXECUTE FUNCTION public.noted_replication_steps_replicationstep();
+
+
+CREATE TRIGGER noted_revoked_builds_revokedbuild_rows AFTER INSERT OR DELETE ON public.revoked_builds FOR EACH ROW EXECUTE FUNCTION public.noted_revoked_builds_revokedbuild();
+
+
+CREATE TRIGGER noted_revoked_builds_revokedbuild_update AFTER UPDATE ON public.revoked_builds FOR EACH ROW WHEN (((old.build_id IS DISTINCT FROM new.build_id) OR (old.machine_id IS DISTINCT FROM new.machine_id) OR (old.revoked_from IS DISTINCT FROM new.revoked_from) OR (old.revokes_later IS DISTINCT FROM new.revokes_later) OR (old.unrevoked_at IS DISTINCT FROM new.unrevoked_at))) EXECUTE FUNCTION public.noted_revoked_builds_revokedbuild();
+
+
+CREATE TRIGGER noted_storages_placements_rows AFTER INSERT OR DELETE ON public.storages FOR EACH ROW EXECUTE FUNCTION public.noted_storages_placements();
+
+
+CREATE TRIGGER noted_storages_placements_update AFTER UPDATE ON public.storages FOR EACH ROW WHEN (((old.shared IS DISTINCT FROM new.shared) OR (old.content IS DISTINCT FROM new.content) OR (old.active IS DISTINCT FROM new.active) OR (old.enabled IS DISTINCT FROM new.enabled))) EXECUTE FUNCTION public.noted_storages_placements();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.api_tokens FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.applied_tags FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.audit_events FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.channel_moves FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.class_machines FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.classes FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.clusters FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.families FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.family_channels FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.family_versions FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.hub_events FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.idempotent_results FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.image_builds FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.leases FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.leftover_guests FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.link_states FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.nodes FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.pending_original_removals FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.pending_removals FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.plan_blockers FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.problem_records FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.recovery_states FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.replication_policies FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.replication_runs FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.replication_steps FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.revoked_builds FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.revoked_sessions FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.servers FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.stage_failures FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.storages FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.template_changes FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.templates FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.version_clones FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.webhook_deliveries FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_tables AFTER INSERT OR DELETE OR UPDATE ON public.webhooks FOR EACH STATEMENT EXECUTE FUNCTION public.noted_tables();
+
+
+CREATE TRIGGER noted_template_changes_templatechange_rows AFTER INSERT OR DELETE ON public.template_changes FOR EACH ROW EXECUTE FUNCTION public.noted_template_changes_templatechange();
+
+
+CREATE TRIGGER noted_templates_template_rows AFTER INSERT OR DELETE ON public.templates FOR EACH ROW EXECUTE FUNCTION public.noted_templates_template();
+
+
+CREATE TRIGGER noted_templates_template_update AFTER UPDATE ON public.templates FOR EACH ROW WHEN (((old.id IS DISTINCT FROM new.id) OR (old.name IS DISTINCT FROM new.name) OR (old.assigned_name IS DISTINCT FROM new.assigned_name) OR (old.proxmox_vmid IS DISTINCT FROM new.proxmox_vmid) OR (old.cluster_ip IS DISTINCT FROM new.cluster_ip) OR (old.cluster_id IS DISTINCT FROM new.cluster_id) OR (old.node IS DISTINCT FROM new.node) OR (old.kind IS DISTINCT FROM new.kind) OR (old.state IS DISTINCT FROM new.state) OR (old.is_replica IS DISTINCT FROM new.is_replica) OR (old.source_vmid IS DISTINCT FROM new.source_vmid) OR (old.source_node IS DISTINCT FROM new.source_node) OR (old.source_cluster_id IS DISTINCT FROM new.source_cluster_id) OR (old.is_class_template IS DISTINCT FROM new.is_class_template) OR (old.class_id IS DISTINCT FROM new.class_id) OR (old.original_template_id IS DISTINCT FROM new.original_template_id) OR (old.created_by IS DISTINCT FROM new.created_by) OR (old.generation IS DISTINCT FROM new.generation) OR (old.machine_id IS DISTINCT FROM new.machine_id) OR (old.source_generation IS DISTINCT FROM new.source_generation) OR (old.build_id IS DISTINCT FROM new.build_id) OR (old.integrity IS DISTINCT FROM new.integrity) OR (old.integrity_detail IS DISTINCT FROM new.integrity_detail) OR (old.settings_baseline IS DISTINCT FROM new.settings_baseline) OR (old.compared_settings IS DISTINCT FROM new.compared_settings) OR (old.visible_digest IS DISTINCT FROM new.visible_digest) OR (old.password_changed_at IS DISTINCT FROM new.password_changed_at) OR (old.config_digest IS DISTINCT FROM new.config_digest) OR (old.disk_bytes IS DISTINCT FROM new.disk_bytes) OR (old.storage_names IS DISTINCT FROM new.storage_names) OR (old.on_shared_storage IS DISTINCT FROM new.on_shared_storage) OR (old.linked_clones IS DISTINCT FROM new.linked_clones) OR (old.cores IS DISTINCT FROM new.cores) OR (old.memory_bytes IS DISTINCT FROM new.memory_bytes) OR (old.os_type IS DISTINCT FROM new.os_type) OR (old.tags IS DISTINCT FROM new.tags) OR (old.pool IS DISTINCT FROM new.pool) OR (old.imported IS DISTINCT FROM new.imported) OR (old.created_at IS DISTINCT FROM new.created_at) OR (old.missing_since IS DISTINCT FROM new.missing_since) OR (old.reopened_at IS DISTINCT FROM new.reopened_at) OR (old.copied_at IS DISTINCT FROM new.copied_at) OR (old.disk_created_at IS DISTINCT FROM new.disk_created_at) OR (old.built_at IS DISTINCT FROM new.built_at) OR (old.version_id IS DISTINCT FROM new.version_id) OR (old.integrity_code IS DISTINCT FROM new.integrity_code) OR (old.edit_decision IS DISTINCT FROM new.edit_decision) OR (old.original_baseline IS DISTINCT FROM new.original_baseline) OR (old.proxmox_name IS DISTINCT FROM new.proxmox_name) OR (old.clone_storage_names IS DISTINCT FROM new.clone_storage_names))) EXECUTE FUNCTION public.noted_templates_template();
+
+
+ALTER TABLE ONLY public.applied_tags
+    ADD CONSTRAINT applied_tags_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.channel_moves
+    ADD CONSTRAINT channel_moves_family_id_fkey FOREIGN KEY (family_id) REFERENCES public.families(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.class_machines
+    ADD CONSTRAINT class_machines_class_id_fkey FOREIGN KEY (class_id) REFERENCES public.classes(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.classes
+    ADD CONSTRAINT classes_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.family_channels
+    ADD CONSTRAINT family_channels_family_id_fkey FOREIGN KEY (family_id) REFERENCES public.families(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.family_channels
+    ADD CONSTRAINT family_channels_version_id_fkey FOREIGN KEY (version_id) REFERENCES public.family_versions(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.family_versions
+    ADD CONSTRAINT family_versions_family_id_fkey FOREIGN KEY (family_id) REFERENCES public.families(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.image_builds
+    ADD CONSTRAINT image_builds_run_id_fkey FOREIGN KEY (run_id) REFERENCES public.replication_runs(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.leftover_guests
+    ADD CONSTRAINT leftover_guests_class_id_fkey FOREIGN KEY (class_id) REFERENCES public.classes(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.leftover_guests
+    ADD CONSTRAINT leftover_guests_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.nodes
+    ADD CONSTRAINT nodes_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.pending_original_removals
+    ADD CONSTRAINT pending_original_removals_template_id_fkey FOREIGN KEY (template_id) REFERENCES public.templates(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.plan_blockers
+    ADD CONSTRAINT plan_blockers_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.plan_blockers
+    ADD CONSTRAINT plan_blockers_template_id_fkey FOREIGN KEY (template_id) REFERENCES public.templates(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.replication_policies
+    ADD CONSTRAINT replication_policies_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.replication_runs
+    ADD CONSTRAINT replication_runs_class_id_fkey FOREIGN KEY (class_id) REFERENCES public.classes(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.replication_runs
+    ADD CONSTRAINT replication_runs_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.replication_steps
+    ADD CONSTRAINT replication_steps_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.replication_steps
+    ADD CONSTRAINT replication_steps_run_id_fkey FOREIGN KEY (run_id) REFERENCES public.replication_runs(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.storages
+    ADD CONSTRAINT storages_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.template_changes
+    ADD CONSTRAINT template_changes_template_id_fkey FOREIGN KEY (template_id) REFERENCES public.templates(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.templates
+    ADD CONSTRAINT templates_cluster_id_fkey FOREIGN KEY (cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.templates
+    ADD CONSTRAINT templates_source_cluster_id_fkey FOREIGN KEY (source_cluster_id) REFERENCES public.clusters(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.templates
+    ADD CONSTRAINT templates_version_id_fkey FOREIGN KEY (version_id) REFERENCES public.family_versions(id) ON UPDATE CASCADE ON DELETE SET NULL;
+
+
+ALTER TABLE ONLY public.version_clones
+    ADD CONSTRAINT version_clones_version_id_fkey FOREIGN KEY (version_id) REFERENCES public.family_versions(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
+ALTER TABLE ONLY public.webhook_deliveries
+    ADD CONSTRAINT webhook_deliveries_webhook_id_fkey FOREIGN KEY (webhook_id) REFERENCES public.webhooks(id) ON UPDATE CASCADE ON DELETE CASCADE;
+
+
