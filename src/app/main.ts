@@ -4,11 +4,10 @@ import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
 import { isBehindProxy } from '../config/environment.ts';
 import { findDashboardUrl } from '../config/server-url.ts';
-import { presentFirstRemedy } from '../domain/remedy-commands.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import { abandonEvaluations } from '../features/placements/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
-import { createProblemService, readEditedRuleProblems } from '../features/status/index.ts';
+import { createProblemService } from '../features/status/index.ts';
 import type { Services } from '../graphql/services.ts';
 import { createImportedRecordService } from '../inventory/unmatched-records.ts';
 import type { JobService } from '../jobs/index.ts';
@@ -90,7 +89,6 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const { config, logger, clock = systemClock, random = Math.random } = options;
   const store = await openConfigured(options);
   await recordConfigured({ store, clock }, config);
-  if (options.upgrade !== false) await logEditedRules(options, store);
   const { leaseMs, databasePollMs } = options;
   const dependencies = { store, clock, random, logger, leaseMs, databasePollMs };
   const registry = new Registry();
@@ -175,12 +173,6 @@ async function logMissingAuth({ config, logger }: TemplateHubOptions, store: Sto
   if (!(await isAuthUnconfigured(config, store))) return;
   logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
   if (config.corsOrigins?.length) logger.warn(corsNeedsAuthMessage);
-}
-
-async function logEditedRules({ config, logger }: TemplateHubOptions, store: Store): Promise<void> {
-  const clusterIds = config.clusters.map(({ id }) => id);
-  for (const problem of await readEditedRuleProblems(store, clusterIds))
-    logger.warn(presentFirstRemedy(problem), problem.message);
 }
 
 function createWebhooks(

@@ -241,7 +241,6 @@ const ownCodes = [
   'OPTION_REJECTED',
   'HOOK_SCRIPT',
   'LINK_BLOCKED',
-  'LINK_RULES_EDITED',
   'TRANSFER_BLOCKED',
   'TRANSFER_SCHEDULED',
   // Families

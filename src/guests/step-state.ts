@@ -224,7 +224,7 @@ const cloneStateSchema = z.object({
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */
   result: z.object({ generation: z.string(), configDigest: z.string() }).optional(),
-  /** The storages of the finished template (see `listCloneStorages`). Steps of release 0.10.0 and older lack them. */
+  /** The storages of the finished template (see `listCloneStorages`). A stored step may lack them. */
   cloneStorages: z.array(z.string()).optional(),
   /** VMIDs that this step must not allocate again because they caused a conflict. */
   avoid: z.array(z.int()).default([]),

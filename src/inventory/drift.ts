@@ -4,6 +4,7 @@
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
  */
 import type { Template } from '../../prisma/types.ts';
+import { toSettingsWithoutBaseline } from './earlier-forms.ts';
 import { isCopiedDisk, isDataDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';
@@ -195,18 +196,7 @@ function findBaseExpectation(
   if (state !== 'PRESENT' || !base?.isRead || !base.details || !copy) return undefined;
   const expected = describeExpectation(base.details, { source: rows.get(baseVmid), copy: rows.get(vmid) });
   if (readBaselineNote(copy.description) !== undefined) return expected;
-  return { ...expected, settings: withCopyingEffects(expected.settings, copy) };
-}
-
-/**
- * Returns a base's settings as release 0.11.0 left them on a copy, for which it wrote no baseline. It removed `startup`,
- * and could not always restore the boot order after ejecting an ISO (see `withoutAppendedDrives`).
- */
-function withCopyingEffects(base: Settings, { settings, earlierBootOrders }: TemplateDetails): Settings {
-  const { startup: _startup, ...withoutStartup } = base;
-  const kept = 'startup' in settings ? base : withoutStartup;
-  const { boot } = settings;
-  return boot !== undefined && earlierBootOrders?.includes(base['boot'] ?? '') ? { ...kept, boot } : kept;
+  return { ...expected, settings: toSettingsWithoutBaseline(expected.settings, copy) };
 }
 
 /** Derives the expected state of a copy from its source. */

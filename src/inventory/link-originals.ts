@@ -1,12 +1,13 @@
-/**
- * Finds the original of a link copy. Both clusters are in one database, so a scan of either cluster compares what it
- * has read with the other cluster's rows.
- */
 import { z } from 'zod';
 import { mapName } from '../domain/name-map.ts';
 import { getTemplateRole } from '../domain/template-role.ts';
 import { isSelectedByLink } from '../domain/template-selector.ts';
 import type { Database } from '../store/database.ts';
+/**
+ * Finds the original of a link copy. Both clusters are in one database, so a scan of either cluster compares what it
+ * has read with the other cluster's rows.
+ */
+import { preferRecordedBuild } from './earlier-forms.ts';
 import { mayHaveChangedSinceCopy, type CopyTimes } from './lineage/generation.ts';
 import type { RemoteOrigin } from './lineage/marker.ts';
 import { parseProfile, readProfile, toCandidateFacts, type TemplateProfile } from './lineage/profile.ts';
@@ -103,7 +104,7 @@ export function toLinkCopy(
   const isOwnRow = !generation || !details || generation === details.generation;
   return {
     origin,
-    buildId: (isOwnRow ? buildId : undefined) ?? details?.marker?.build,
+    buildId: preferRecordedBuild(isOwnRow ? buildId : undefined, details?.marker),
     times: createdAt && { copiedAt, createdAt },
     sourceProfile,
   };

@@ -19,7 +19,7 @@ const lostBaseSchema = z.object({
 
 export type LostBase = z.output<typeof lostBaseSchema>;
 
-/** `lostBase` is null once a registration was made or undone. Release 0.12.0 and earlier did not write it. */
+/** `lostBase` is null once a registration was made or undone, and absent if neither has been recorded. */
 export const lostBaseSettingsSchema = z.looseObject({ lostBase: lostBaseSchema.nullish() });
 
 /** Returns whether a row describes a base that was registered, rather than a copy or a base that a deployment made. */

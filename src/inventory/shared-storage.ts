@@ -12,14 +12,9 @@ export function listCloneStorages(disks: readonly Disk[]): string[] {
   return [...new Set(disks.flatMap(({ storage, unused }) => (unused ? [] : (storage ?? []))))].sort();
 }
 
-/**
- * Reads the stored result of `listCloneStorages`. A row written by release 0.4.0 lacks that column until its next scan,
- * so the storages of its disks are used instead.
- */
-export function readCloneStorages(
-  row: { cloneStorageNames?: string | null; storageNames?: string | null } | undefined,
-): string[] {
-  return splitNames(row?.cloneStorageNames ?? row?.storageNames ?? '');
+/** Reads the stored result of `listCloneStorages`. */
+export function readCloneStorages(row: { cloneStorageNames?: string | null } | undefined): string[] {
+  return splitNames(row?.cloneStorageNames ?? '');
 }
 
 /**

@@ -9,12 +9,9 @@ export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
 
 /**
  * Warnings to report when a step finishes, keyed by topic, so that a repeated phase replaces its earlier warning
- * instead of adding a second one. Release 0.3 stored a single string, which is read as the topic `earlier`.
+ * instead of adding a second one.
  */
-export const adviceSchema = z.union([
-  z.record(z.string(), z.string()),
-  z.string().transform((earlier): Record<string, string> => ({ earlier })),
-]);
+export const adviceSchema = z.record(z.string(), z.string());
 
 export type Advice = z.output<typeof adviceSchema>;
 

@@ -14,6 +14,8 @@ export interface Migration {
   readonly sql: string;
   /** Hex-encoded SHA-256 hash of the file, as recorded by Prisma. */
   readonly checksum: string;
+  /** A query from `notices.sql`, which runs before the migration. Its column `notice` says what the user must do. */
+  readonly noticesSql?: string;
   /** The earlier migrations that this one squashes, from its folder `replaces/`. They lead to the same schema. */
   readonly replaces?: readonly Migration[];
 }
@@ -27,7 +29,9 @@ export interface AppliedMigration {
 export interface MigrationOptions {
   /** Whether pending migrations may be applied to an existing database. A new database is always migrated. */
   readonly upgrade?: boolean;
-  /** Receives warnings about the database's setup, and the path of the backup that precedes an upgrade. */
+  /** Whether to back up an existing SQLite file before it is upgraded. Default: true. */
+  readonly backUp?: boolean;
+  /** Receives warnings about the database's setup, the path of the backup that precedes an upgrade, and its notices. */
   readonly warn?: (message: string) => void;
 }
 
@@ -61,7 +65,9 @@ export function readMigrations(folder: string): Migration[] {
       const sql = readFileSync(join(folder, name, 'migration.sql'), 'utf8');
       const replaced = join(folder, name, 'replaces');
       const replaces = existsSync(replaced) ? readMigrations(replaced) : [];
-      return { name, sql, checksum: hash('sha256', sql), replaces };
+      const notices = join(folder, name, 'notices.sql');
+      const noticesSql = existsSync(notices) ? readFileSync(notices, 'utf8') : undefined;
+      return { name, sql, checksum: hash('sha256', sql), noticesSql, replaces };
     });
 }
 
@@ -126,6 +132,9 @@ export interface MigrationMismatch {
 
 export const selectAppliedMigrationsSql =
   'SELECT migration_name AS name, checksum FROM _prisma_migrations WHERE finished_at IS NOT NULL';
+
+/** Validates the rows of a migration's `noticesSql`, and returns their texts. */
+export const noticesSchema = z.array(z.object({ notice: z.string() }).transform(({ notice }) => notice));
 
 /** Validates the rows returned by the `selectAppliedMigrationsSql` query. */
 export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), checksum: z.string() }));

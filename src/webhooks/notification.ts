@@ -111,12 +111,11 @@ const problemSchema = z.looseObject({
   title: z.string(),
   severity: z.string(),
   nodes: z.array(z.string()),
-  /** Absent in the events of versions up to 0.11.0. */
-  summary: z.string().optional(),
+  summary: z.string(),
   proxmoxError: z.string().optional(),
   failedNode: z.string().optional(),
   commands: z.array(z.string()),
-  /** Absent if the problem has no remedy, and in the events of versions up to 0.11.0. */
+  /** Absent if no remedy was recorded with the problem. */
   remedy: z.object({ label: z.string(), caution: z.string().nullable() }).optional(),
   recovered: z.boolean().optional(),
 });
@@ -142,10 +141,9 @@ function describeProblem(event: HubEvent): Notification {
     return { text: toSentence(recovered === false ? 'No longer reported' : 'Resolved', present), page: '' };
   }
   // A failure's message is mostly Proxmox's error. Only its summary says what users lack, and on which nodes.
-  const text =
-    summary && proxmoxError
-      ? `${toSentence(heading, summary)}\nProxmox: ${toSingleLine(proxmoxError)}`
-      : toSentence(heading, message);
+  const text = proxmoxError
+    ? `${toSentence(heading, summary)}\nProxmox: ${toSingleLine(proxmoxError)}`
+    : toSentence(heading, message);
   return { ...addRemedy(text, problem), page: '', isUrgent: severity === 'ERROR' };
 }
 

@@ -78,7 +78,7 @@ async function createWebhook(
     input.events ??= ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'];
   const { url, secret, format, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
   const fields = { url, secret, kinds: serializeKinds(kinds), clusterId, ...(format && { format }) };
-  // Omit empty `events`, so that the input hash matches idempotency keys stored by older versions.
+  // Omit empty `events`, so that the input hash matches stored idempotency keys whose input has no `events`.
   const data = events.length === 0 ? fields : { ...fields, events: serializeKinds(events) };
   const { store, clock } = options;
   if (idempotencyKey !== undefined) validateIdempotencyKey(idempotencyKey);

@@ -7,7 +7,7 @@ import {
   toUnusedDisks,
   wasCreatedBy,
 } from '../../src/guests/volumes.ts';
-import { formatAdvice, readRollbackState } from '../../src/jobs/step-state.ts';
+import { formatAdvice } from '../../src/jobs/step-state.ts';
 
 const volume = { clusterId: 'lab', vmid: 100, node: 'pve1', volume: 'data:100/vm-100-disk-0.qcow2' };
 
@@ -19,11 +19,6 @@ test('a volume is recorded and named once, however often it is found', () => {
   expect(addLeftoverVolumes(first, [volume, other])).toEqual(
     addLeftoverVolumes({ advice: {} }, [volume, other]),
   );
-});
-
-test('the warning that a step of release 0.3 stored is kept', () => {
-  const state = readRollbackState({ parameters: '{"advice":"Earlier."}' });
-  expect(formatAdvice(addLeftoverVolumes(state, [volume]).advice)).toMatch(/^Earlier\. .*vm-100-disk-0/);
 });
 
 test("no warning has a command that could delete a later guest's disk", () => {

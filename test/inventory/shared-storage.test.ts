@@ -31,9 +31,9 @@ test.each([
 });
 
 test.each([
-  [null, ['ceph']],
+  [null, []],
   ['', []],
   ['ceph,local', ['ceph', 'local']],
 ])('the stored value %j gives the storages %j', (cloneStorageNames, expected) => {
-  expect(readCloneStorages({ storageNames: 'ceph', cloneStorageNames })).toEqual(expected);
+  expect(readCloneStorages({ cloneStorageNames })).toEqual(expected);
 });

@@ -2,8 +2,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { trackProblems } from '../../src/features/status/tracker.ts';
 import { createEventMessage } from '../../src/webhooks/message.ts';
-import { openTemporaryStore } from '../inventory/support/temporary-store.ts';
+import { executeSql } from '../store/support/release-databases.ts';
+import { openTestStore } from '../support/database.ts';
 import { ManualClock } from '../support/manual-clock.ts';
+import { loadRelease } from './support/load-release.ts';
 
 const record = {
   key: 'lab/templates/SAME_NAME_OTHER_POOL/ubuntu',
@@ -30,22 +32,29 @@ const announcement = {
 
 const delivery = { id: 1, webhookId: 1 };
 
+/** Adds the rows to the database of that release, and upgrades it. */
 async function openStore() {
-  const { store, remove } = await openTemporaryStore();
-  onTestFinished(remove);
-  await store.prisma.cluster.create({
-    data: { id: 'lab', name: 'Lab', host: '127.0.0.1', status: 'ONLINE' },
-  });
+  const { url } = await loadRelease('0.11.0');
+  const list = (row: object) =>
+    Object.values(row)
+      .map((value) => (typeof value === 'string' ? `'${value}'` : String(value)))
+      .join();
+  await executeSql(
+    url,
+    `INSERT INTO problem_records (key, cluster_id, since, severity, nodes, details, announced, acknowledged) VALUES (${list(record)});
+     INSERT INTO hub_events (at, kind, cluster_id, code, message, problem) VALUES (${list(announcement)})`,
+  );
+  const store = await openTestStore({ url, upgrade: true });
+  onTestFinished(() => store.close());
   return store;
 }
 
 test('an undelivered announcement keeps its JSON, and its chat message omits the bare command', async () => {
   const { prisma } = await openStore();
-  const event = await prisma.hubEvent.create({ data: announcement });
-  expect(JSON.parse(createEventMessage(delivery, event).body)).toHaveProperty(
-    'data.problem',
-    JSON.parse(announcement.problem),
-  );
+  const event = await prisma.hubEvent.findFirstOrThrow({ where: { code: announcement.code } });
+  expect(JSON.parse(createEventMessage(delivery, event).body)).toMatchObject({
+    data: { problem: JSON.parse(announcement.problem) as unknown },
+  });
   const { body } = createEventMessage({ ...delivery, format: 'NTFY' }, event);
   expect(body).toContain(announcement.message);
   expect(body).not.toContain('pveum');
@@ -53,9 +62,13 @@ test('an undelivered announcement keeps its JSON, and its chat message omits the
 
 test('the end of an announced problem is reported', async () => {
   const store = await openStore();
-  await store.prisma.problemRecord.create({ data: record });
+  // Only the end of a run shows whether a problem has ended.
+  await store.prisma.replicationRun.updateMany({ data: { status: 'FINISHED' } });
   await trackProblems(store, new ManualClock());
-  const event = await store.prisma.hubEvent.findFirstOrThrow();
+  const event = await store.prisma.hubEvent.findFirstOrThrow({
+    where: { code: announcement.code },
+    orderBy: { id: 'desc' },
+  });
   expect(JSON.parse(createEventMessage(delivery, event).body)).toMatchObject({
     event: 'PROBLEM_RESOLVED',
     data: { problem: { key: record.key } },

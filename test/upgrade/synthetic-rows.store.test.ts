@@ -87,5 +87,5 @@ test('the upgrade keeps the blockers of the last plan and the findings of the la
     { subject: 'link', templateId: 1, linkTo: 'edge', kind: 'BLOCKED', code: 'NO_SPACE' },
   ]);
   const { scanFindings } = await store.prisma.cluster.findFirstOrThrow();
-  expect(JSON.parse(scanFindings)).toEqual([finding]);
+  expect(JSON.parse(scanFindings)).toEqual([{ ...finding, title: 'Storage low' }]);
 });

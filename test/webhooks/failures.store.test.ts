@@ -17,7 +17,14 @@ const readProblems = (store = outbox.store) => listProblems(store, outbox.clock)
 const readDelivered = async () => (await outbox.deliveries()).map(({ deliveredAt }) => deliveredAt !== null);
 
 async function addEvent(kind: 'PROBLEM_OPENED' | 'PROBLEM_RESOLVED', key: string): Promise<void> {
-  const problem = JSON.stringify({ key, title: key, severity: 'ERROR', nodes: [], commands: [] });
+  const problem = JSON.stringify({
+    key,
+    title: key,
+    summary: key,
+    severity: 'ERROR',
+    nodes: [],
+    commands: [],
+  });
   await outbox.store.prisma.hubEvent.create({ data: { at: new Date(outbox.clock.now()), kind, problem } });
 }
 

@@ -46,7 +46,13 @@ test.each([
 
 test('a Gotify URL selects its format, and its token is sent in a header', async () => {
   const { id } = await outbox.service.create({ url: `${receiver.url}/message?token=key`, secret });
-  const problem = JSON.stringify({ title: 'Full', severity: 'ERROR', nodes: [], commands: [] });
+  const problem = JSON.stringify({
+    title: 'Full',
+    summary: 'Full',
+    severity: 'ERROR',
+    nodes: [],
+    commands: [],
+  });
   await outbox.store.prisma.hubEvent.create({
     data: { at: new Date(outbox.clock.now()), kind: 'PROBLEM_OPENED', problem },
   });
@@ -132,6 +138,7 @@ test.each([
 ])('a notification omits all commands if one has %s', async (_title, unsafe) => {
   const problem = JSON.stringify({
     title: 'Full',
+    summary: 'Full',
     severity: 'ERROR',
     nodes: [],
     remedy: { label: 'Free it', caution: null },
@@ -161,6 +168,7 @@ test.each([
   const remedy = { label: 'If unused,\nfree it', caution };
   const problem = JSON.stringify({
     title: 'Full',
+    summary: 'Full',
     severity: 'ERROR',
     nodes: [],
     remedy,

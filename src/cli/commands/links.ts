@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { inCluster } from '../../domain/host-commands.ts';
-import { mutate, type ApiClient } from '../api/client.ts';
+import { mutate } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -110,7 +110,6 @@ const linksDocument = graphql(`
       fromClusterId
       toClusterId
       paused
-      editedRules
       endpoints
       copies {
         vmid
@@ -141,28 +140,6 @@ function describeLinks(links: ResultOf<typeof linksDocument>['links']): Block[] 
   return [
     createTable(['from', 'to', 'state', 'endpoints', 'copies', 'copying'], rows),
     ...[...left].map((reason) => createNote(styled('yellow', '!'), reason)),
-    ...links.flatMap(describeEditedRules),
-  ];
-}
-
-/** Describes the links whose rules must be moved to the clusters file. */
-export async function fetchEditedRules(api: ApiClient): Promise<Block[]> {
-  const { links } = await api.request(linksDocument, {});
-  return links.flatMap(describeEditedRules);
-}
-
-/** Formats the rules as plain lines, which do not wrap, indented like the keys of a `links` entry. */
-function describeEditedRules({
-  editedRules,
-  ...link
-}: ResultOf<typeof linksDocument>['links'][number]): Block[] {
-  if (editedRules === null) return [];
-  const advice = `The upgrade paused the link ${formatLinkName(link)}, because its rules were edited through the API. In the clusters file, keep its from, to, token, endpoints and fingerprint, and replace its other keys with:`;
-  return [
-    createNote(styled('yellow', '!'), advice),
-    ...editedRules.split('\n').map((line) => `    ${line}`),
-    'Then reload the server and resume the link.',
-    ...describeCommands([`template-hub link resume ${link.fromClusterId} ${link.toClusterId}`], ''),
   ];
 }
 

@@ -4,7 +4,6 @@ import type { CliContext } from '../context.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { listUnverifiedClusters, offerPin } from './clusters/offer-pins.ts';
 import { printScan, scanClusters } from './clusters/scan.ts';
-import { fetchEditedRules } from './links.ts';
 import {
   addWatchOptions,
   followReplication,
@@ -40,7 +39,7 @@ async function migrate(options: MigrateOptions, context: CliContext): Promise<vo
       : await followReplication(api, await requestRuns(api, {}), { options, context });
     const stats = await readStats(api);
     if (options.json) writeJson(context.stdout, { scans, runs, stats });
-    else writeBlocks(context, [...describeStats(stats), ...(await fetchEditedRules(api))]);
+    else writeBlocks(context, describeStats(stats));
     assertRunsSucceeded(runs);
     printScan(failed, { ...options, json: false }, context);
   });

@@ -120,7 +120,7 @@ async function chooseRelease(
   return isGone ? decide(input.release) : fallback;
 }
 
-/** A family from the clusters file or from an earlier release can have settings that the API refuses. */
+/** A family from the clusters file or from the database can have settings that the API refuses. */
 function checkRecipe(source: ImageSource): Finding[] {
   const { warn, fail } = reportOn('builds');
   return [

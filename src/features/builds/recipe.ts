@@ -15,7 +15,7 @@ export const recipeSchema = z.object({
   cloudConfig: z.record(z.string(), z.unknown()).optional(),
   bootTest: z.boolean(),
   buildAddress: z.string().optional(),
-  /** Set only if earlier releases built something else from the same settings, so that other recipes keep their hash. */
+  /** Set only for settings whose result has changed, so that those are rebuilt and other recipes keep their hash. */
   revision: z.int().optional(),
 });
 

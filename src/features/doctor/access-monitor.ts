@@ -1,4 +1,5 @@
 /** Runs the doctor's access check for the readiness monitor. */
+import { nameState } from '../../domain/state-names.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile } from '../../inventory/lineage/profile.ts';
@@ -73,7 +74,7 @@ async function readAccessFindings(
       code,
       subject: 'access',
       vmid,
-      title: accessTitles.get(code),
+      title: accessTitles.get(code) ?? nameState(code),
       message: [...new Set(group.map(({ message }) => message))].join('. '),
       nodes: [...new Set(group.flatMap(({ node }) => node ?? []))].sort(),
     })),

@@ -12,13 +12,13 @@ const findingSchema = z.object({
   node: z.string().optional(),
   vmid: z.int().optional(),
   vmids: z.array(z.int()).optional(),
-  title: z.string().optional(),
+  title: z.string(),
   summary: z.string().optional(),
   /** Replaces the usual remedy for a missing bridge. */
   advice: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING']).optional(),
   nodes: z.array(z.string()).optional(),
-  /** Commands for root on a node. A finding of an earlier version has none until the next scan replaces it. */
+  /** Commands for root on a node. */
   shellSteps: z.array(z.object({ node: z.string().nullable(), command: z.string() })).optional(),
 });
 

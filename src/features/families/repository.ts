@@ -58,11 +58,7 @@ export async function readSpecsWithSource(database: Pick<Database, 'family'>): P
     .map(({ spec }) => parseStoredFamily(spec));
 }
 
-const warningSchema = z.union([
-  z.object({ about: z.string(), message: z.string() }),
-  // Earlier releases stored only the message.
-  z.string().transform((message) => ({ about: null, message })),
-]);
+const warningSchema = z.object({ about: z.string(), message: z.string() });
 
 /** Parses `Family.warnings`. `about` identifies the subject, such as `version/7` or `lab/9000`. */
 export function parseFamilyWarnings(json: string): z.output<typeof warningSchema>[] {

@@ -18,11 +18,7 @@ export interface LinkAccess {
 }
 
 /** A connection that replicates original templates from one cluster to another. */
-export type Link = LinkAccess &
-  Readonly<z.output<typeof linkRulesSchema>> & {
-    /** See `LinkState.editedRules`. */
-    readonly editedRules?: string | null;
-  };
+export type Link = LinkAccess & Readonly<z.output<typeof linkRulesSchema>>;
 
 const name = z.string().trim().min(1, 'must not be empty').check(maxLength(200));
 

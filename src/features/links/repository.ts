@@ -8,10 +8,11 @@ import { linkRulesSchema, type Link } from './link.ts';
 /** Returns the links of the clusters file. A link is paused if the file or the database says so. */
 export async function readLinks({ links, store }: Pick<LinkContext, 'links' | 'store'>): Promise<Link[]> {
   const paused = await store.prisma.linkState.findMany({ where: { pausedAt: { not: null } } });
-  return links.map((link) => {
-    const state = paused.find(({ fromId, toId }) => fromId === link.from && toId === link.to);
-    return state ? { ...link, paused: true, editedRules: state.editedRules } : link;
-  });
+  return links.map((link) =>
+    paused.some(({ fromId, toId }) => fromId === link.from && toId === link.to)
+      ? { ...link, paused: true }
+      : link,
+  );
 }
 
 /**
@@ -84,14 +85,14 @@ export async function setPaused(context: LinkContext, key: LinkKey, paused: bool
     throw new HubError('INVALID_INPUT', message);
   }
   const where = toLinkStateKey(key);
-  const state = paused ? { pausedAt: new Date(context.clock.now()) } : { pausedAt: null, editedRules: null };
-  const { editedRules } = await context.store.prisma.linkState.upsert({
+  const state = { pausedAt: paused ? new Date(context.clock.now()) : null };
+  await context.store.prisma.linkState.upsert({
     where,
     create: { ...where.fromId_toId, ...state },
     update: state,
   });
   context.logger.info({ ...key }, paused ? 'Paused the link' : 'Resumed the link');
-  return { ...link, paused, editedRules };
+  return { ...link, paused };
 }
 
 function findLink(links: readonly Link[], key: LinkKey): Link {

@@ -7,7 +7,6 @@
  * The entry that the server later stores in `dueWork` adds the start time, or overrides that default.
  */
 import { z } from 'zod';
-import { parseJson } from '../../lib/json.ts';
 import type { Store } from '../../store/store.ts';
 
 const workTargetSchema = z.object({
@@ -23,7 +22,7 @@ const workTargetSchema = z.object({
 export type WorkTarget = z.output<typeof workTargetSchema>;
 
 const dueWorkSchema = workTargetSchema.extend({
-  /** The expected start in epoch milliseconds, unless another run is in the way. Release 0.6.0 did not store it. */
+  /** The expected start in epoch milliseconds, unless another run is in the way. Undefined if it is not known yet. */
   startsAt: z.number().optional(),
   /**
    * Set if the work waits for a schedule, for the end of quiet hours, or for the delay after a cancelled run or several
@@ -77,10 +76,9 @@ export function isOverdue({ dueWork }: UpcomingWork, target: WorkTarget): boolea
   return dueWork.some((work) => work.isUnplanned && work.isDeferred && formatWorkKey(work) === key);
 }
 
-/** Reads a cluster's `dueWork` column. Its default, and what releases up to 0.7.0 wrote, is only the list. */
+/** Reads a cluster's `dueWork` column. */
 export function parseUpcomingWork(text: string): UpcomingWork {
-  const stored = parseJson(text);
-  return upcomingWorkSchema.parse(Array.isArray(stored) ? { dueWork: stored } : stored);
+  return upcomingWorkSchema.parse(JSON.parse(text));
 }
 
 /** Replaces the upcoming work of a cluster. */

@@ -1,3 +1,7 @@
+import type { Template } from '../../../prisma/types.ts';
+import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { findUnusableReason } from '../../inventory/cloneable.ts';
 /**
  * Decides the names of templates in Proxmox, so that tools which select by name agree with the lookups.
  *
@@ -12,10 +16,7 @@
  *
  * The examples are about VMID 900, a replica that Template Hub made with the regular name `deb-1`.
  */
-import type { Template } from '../../../prisma/types.ts';
-import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
-import { getProxmoxName } from '../../inventory/assigned-name.ts';
-import { findUnusableReason } from '../../inventory/cloneable.ts';
+import { hasVmidSuffix } from '../../inventory/earlier-forms.ts';
 import { isIntactCopy } from '../../inventory/images.ts';
 import { expandAlias } from './aliases/alias.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
@@ -423,10 +424,10 @@ export function avoidAliases(
 
 /**
  * Returns whether an assigned name is an alias. Any other starts with a reason and the template's VMID, or ends with
- * that VMID: `deb-1-copy-900`, and `deb-1-revoked-900` from release 0.7.0 and earlier.
+ * that VMID, such as `deb-1-copy-900`.
  */
 export function isAliasName(assigned: string, vmid: number): boolean {
-  return !isWithdrawnName(assigned, vmid) && !assigned.endsWith(`-${vmid}`);
+  return !isWithdrawnName(assigned, vmid) && !hasVmidSuffix(assigned, vmid);
 }
 
 /** Returns whether a template got its assigned name because it must not be cloned, such as `damaged-900-deb-1`. */

@@ -4,7 +4,6 @@ import type { Reason } from '../../domain/reason.ts';
 import type { ClusterObservation, ObservedStorage } from '../../inventory/observation.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { isWaitingUntil } from '../../lib/clock.ts';
-import { parseJson } from '../../lib/json.ts';
 
 const freeSpaceSchema = z.object({
   clusterId: z.string(),
@@ -56,12 +55,9 @@ export function formatAttemptInputs(inputs: AttemptInputs): string {
   return JSON.stringify(inputs);
 }
 
-/**
- * Parses a step's `basis` column. Returns an empty object, in which every input is unknown, if the column has
- * another format. That is the case for the transfers and updates that release 0.5 stored.
- */
+/** Parses a step's `basis` column. If it is null, every input is unknown. */
 export function parseAttemptInputs(text: string | null): AttemptInputs {
-  return attemptInputsSchema.safeParse(parseJson(text ?? '')).data ?? {};
+  return attemptInputsSchema.parse(JSON.parse(text ?? '{}'));
 }
 
 const hashedInputs = ['template', 'policy', 'storages', 'rights', 'method'] as const;

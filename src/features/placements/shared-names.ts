@@ -4,6 +4,7 @@
  */
 import { actsAsOriginal, getTemplateRole, isUnscannedLinkCopy } from '../../domain/template-role.ts';
 import { getProxmoxName, hasYieldedName } from '../../inventory/assigned-name.ts';
+import { isSplitBetweenPools } from '../../inventory/earlier-forms.ts';
 import { isAdoptedOriginal, readLostProfile, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import {
@@ -50,7 +51,8 @@ export function groupNamesakes(cluster: ClusterSnapshot, originals: readonly Ori
       cluster.policy.sameName === 'merge' &&
       group.length > 1 &&
       group.some((item) => isAvailable(item) || item.holdsName);
-    const current = !isShared || isSplitBetweenPools(group) ? undefined : chooseCurrentOriginal(group);
+    const current =
+      !isShared || isSplitBetweenPools(group, hasYieldedName) ? undefined : chooseCurrentOriginal(group);
     const mayDisplace = cluster.policy.mode !== 'ON_DEMAND' && !group.some(belongsToFamily);
     const namesakes = group.map((item) => {
       const standing = getStanding(item, current, group);
@@ -73,24 +75,6 @@ export function findDisplacingVmids(sharedNames: readonly SharedName[]): Map<num
 
 function belongsToFamily({ row, replicas }: RecordedNamesake): boolean {
   return row?.withdrawal !== undefined || [row, ...replicas].some((template) => template?.versionId);
-}
-
-/**
- * Returns whether an original's replicas hold the name on some nodes, but have yielded it to another pool's original on
- * another node. Release 0.8.0 named replicas that way.
- */
-function isSplitBetweenPools(group: readonly RecordedNamesake[]): boolean {
-  const served = new Set(group.flatMap(({ nameHolders }) => nameHolders.map(({ node }) => node)));
-  const hasOtherPool = (node: string | null, pool: string | undefined) =>
-    group.some((other) => (other.row ?? other).node === node && other.pool !== pool);
-  return group.some(
-    ({ holdsName, replicas, pool, name }) =>
-      holdsName &&
-      replicas.some(
-        (replica) =>
-          hasYieldedName(replica.name, name) && !served.has(replica.node) && hasOtherPool(replica.node, pool),
-      ),
-  );
 }
 
 /**

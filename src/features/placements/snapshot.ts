@@ -75,11 +75,7 @@ export interface SnapshotLink
   extends
     Pick<ReplicationPolicy, 'paused' | 'templates'>,
     Partial<Pick<ReplicationPolicy, 'schedule' | 'quietHours' | 'timezone' | 'outdated'>> {
-  /**
-   * Whether a request to resume the link would take effect without losing any settings. False if the clusters file
-   * pauses the link, or if the link still has rules that were set through the API of release 0.3.0, which resuming
-   * would discard.
-   */
+  /** Whether a request to resume the link would take effect. False if the clusters file pauses the link. */
   readonly canResume?: boolean;
   readonly fromId: string;
   readonly toId: string;
@@ -256,14 +252,14 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
 }
 
 function describeLinks(links: readonly LinkState[]): SnapshotLink[] {
-  return links.map(({ fromId, toId, fileRules, editedRules, pausedAt }) => {
+  return links.map(({ fromId, toId, fileRules, pausedAt }) => {
     const { paused, ...rules } = linkRules.parse(JSON.parse(fileRules ?? '{}'));
     return {
       fromId,
       toId,
       ...rules,
       paused: paused || pausedAt !== null,
-      canResume: !paused && editedRules === null,
+      canResume: !paused,
     };
   });
 }

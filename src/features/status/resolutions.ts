@@ -5,10 +5,10 @@ import { getDiscriminator, type Problem } from '../../domain/problem.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { findNodeExclusion, type ClusterEvaluation } from '../placements/index.ts';
 
-/** A problem as it was announced. The records of earlier versions have no kind and no VMID. */
+/** A problem as it was announced. */
 export interface EndedProblem extends Pick<Problem, 'key' | 'clusterId' | 'code' | 'subject' | 'nodes'> {
-  readonly kind?: string;
-  readonly vmid?: number | null;
+  readonly kind: string;
+  readonly vmid: number | null;
 }
 
 export interface PresentState {
@@ -91,7 +91,7 @@ function continues(problem: Problem, ended: EndedProblem): boolean {
 
 /** Chooses the most specific statement: by code, then by subject, then by kind. */
 function describeRecovery(ended: EndedProblem, state: PresentState): string {
-  const { clusterId, code, subject, kind = '', vmid } = ended;
+  const { clusterId, code, subject, kind, vmid } = ended;
   const nodes = ended.nodes.join(', ');
   const template = vmid ? nameTemplate(vmid, state) : 'The template';
   if (subject === 'templates' && vmid && !state.hasTemplate)

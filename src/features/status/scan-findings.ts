@@ -1,7 +1,6 @@
 /** The low storages, missing privileges and bridges, and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep } from '../../domain/remedy.ts';
-import { nameState } from '../../domain/state-names.ts';
 import { formatBytes } from '../../guests/index.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { parseScanFindings, type ScanFinding } from '../doctor/index.ts';
@@ -20,8 +19,6 @@ export const readScanFindings: ProblemSource = async ({ prisma }, clusterIds) =>
         { ...finding, clusterId },
         {
           ...finding,
-          // A finding that an earlier version has stored may have no title.
-          title: finding.title ?? nameState(finding.code),
           message: addUsage(finding, measures),
           ...explainFinding(finding, clusterId),
         },

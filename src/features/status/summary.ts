@@ -11,7 +11,6 @@ import { aliasTopic } from './aliases.ts';
 import { buildTopic } from './builds.ts';
 import { attributeToCauses, groupProblems, omitFutileRuns, omitSupersededDrift } from './causes.ts';
 import { addChannelProblems } from './channels.ts';
-import { readEditedRuleProblems } from './edited-link-rules.ts';
 import { readExpiryProblems } from './expiry.ts';
 import { addRetries } from './failures.ts';
 import { readForeignHosts } from './hosts.ts';
@@ -38,14 +37,7 @@ const topics: readonly Topic[] = [
   buildTopic,
   operationTopic,
   {
-    sources: [
-      readHubProblems,
-      readForeignHosts,
-      readExpiryProblems,
-      readEditedRuleProblems,
-      readVolumeProblems,
-      readStalledRuns,
-    ],
+    sources: [readHubProblems, readForeignHosts, readExpiryProblems, readVolumeProblems, readStalledRuns],
   },
 ];
 const rules = topics.flatMap((topic) => topic.rules ?? []);

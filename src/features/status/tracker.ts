@@ -209,10 +209,10 @@ async function write(
 }
 
 const detailsSchema = z.looseObject({
-  kind: z.string().optional(),
+  kind: z.string(),
   code: z.string(),
   subject: z.string(),
-  vmid: z.number().nullish(),
+  vmid: z.number().nullable(),
   message: z.string(),
 });
 

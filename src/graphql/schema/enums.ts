@@ -95,7 +95,7 @@ export const RunTrigger = defineEnum<stored.RunTrigger>('RunTrigger', {
     RETRY: 'The wait after a failed copy, update or transfer ended.',
     INTERVAL: 'The replication interval passed without another automatic run.',
     SCHEDULE: 'The schedule of the replication policy.',
-    TIMER: 'The periodic check of a cloud image. Up to version 0.6.0, also every automatic replication run.',
+    TIMER: 'The periodic check of a cloud image.',
     MUTATION: 'A GraphQL mutation.',
     COMMAND: 'A CLI command.',
   },

@@ -1,8 +1,4 @@
-/**
- * Matches both forms of the temporary name. Release 0.6.0 and earlier appended `-incomplete-<vmid>` instead of using a
- * prefix, and unfinished guests from those releases may still exist.
- */
-const incompleteName = /^incomplete-\d+-|-incomplete-\d+$/;
+import { addIncompleteSuffix, hasIncompleteSuffix, removeIncompleteSuffix } from '../earlier-forms.ts';
 
 /**
  * Returns the temporary name that a guest has until it is a finished template, such as `incomplete-9001-debian-12`, so
@@ -14,11 +10,9 @@ export function toIncompleteName(name: string, vmid: number): string {
   return `incomplete-${vmid}-${name}`.slice(0, 63).replace(/[-.]+$/, '');
 }
 
-/** Returns whether a guest has the name that any release gives to the unfinished template `name` with this VMID. */
+/** Returns whether a guest has either form of the name of the unfinished template `name` with this VMID. */
 export function isIncompleteNameOf(found: string | undefined, name: string, vmid: number): boolean {
-  const suffix = `-incomplete-${vmid}`;
-  const earlierForm = name.slice(0, 63 - suffix.length).replace(/[-.]+$/, '') + suffix;
-  return found === toIncompleteName(name, vmid) || found === earlierForm;
+  return found === toIncompleteName(name, vmid) || found === addIncompleteSuffix(name, vmid);
 }
 
 /**
@@ -26,10 +20,11 @@ export function isIncompleteNameOf(found: string | undefined, name: string, vmid
  * temporary clone is named after its future VMID in the target cluster.
  */
 export function isIncompleteName(name = ''): boolean {
-  return incompleteName.test(name);
+  return /^incomplete-\d+-/.test(name) || hasIncompleteSuffix(name);
 }
 
 /** Reverses `toIncompleteName`, except for the truncation. Returns other names unchanged. */
 export function toRegularName(name: string, vmid: number): string {
-  return name.replace(new RegExp(`^incomplete-${vmid}-|-incomplete-${vmid}$`), '');
+  const prefix = `incomplete-${vmid}-`;
+  return name.startsWith(prefix) ? name.slice(prefix.length) : removeIncompleteSuffix(name, vmid);
 }

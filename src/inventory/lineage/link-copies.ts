@@ -5,6 +5,7 @@
  * creates 600. While 500 exists, `supersedeLinkCopies` makes it an outdated replica of 600. If 500 was deleted and 600
  * has the same build, `followLinkCopy` makes 600 the source of 501.
  */
+import { preferRecordedBuild } from '../earlier-forms.ts';
 import { describeLinkedOriginal, findLinkedOriginal, toLinkCopy } from '../link-originals.ts';
 import { isCopiedDisk } from './generation.ts';
 import {
@@ -40,15 +41,11 @@ export function indexLinkCopies(index: LineageIndex): LinkCopyIndex {
   return byBuild;
 }
 
-/**
- * Returns a template's build ID. The row takes precedence over the marker, because earlier releases could write a wrong
- * build ID into the marker of a link copy's replica: the link copy's generation.
- */
 function readBuildId(vmid: number, { templates, rows }: LineageIndex): string | undefined {
   const details = templates.get(vmid)?.details;
   const row = rows.get(vmid);
   const isOwnRow = !details || row?.generation === details.generation;
-  return (isOwnRow ? row?.buildId : undefined) ?? details?.marker?.build;
+  return preferRecordedBuild(isOwnRow ? row?.buildId : undefined, details?.marker);
 }
 
 /**

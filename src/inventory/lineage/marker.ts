@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isKeylessMarkerFor, spellMarkerKind } from '../earlier-forms.ts';
 
 const markerKinds = [
   'replica',
@@ -51,11 +52,11 @@ export interface Marker {
   source: number;
   /** The source's generation when copying started, `unknownGeneration`, or a `formatPublishedGeneration`. */
   generation: string;
-  /** The build ID, in the format of a generation. Undefined in markers written by earlier releases. */
+  /** The build ID, in the format of a generation. Not every marker has one. */
   build?: string;
   /** The class's ID in the database that wrote the marker. Another database can give it to another class. */
   classId?: number;
-  /** The class's `markerKey`. Undefined in markers written by earlier releases. */
+  /** The class's `markerKey`. Not every marker of a class has one (see `isKeylessMarkerFor`). */
   classKey?: string;
   /** The transfer that brought the guest from another cluster; undefined for local copies. */
   transfer?: MarkerTransfer;
@@ -101,7 +102,7 @@ export function isMarkedFor(
   marker: Pick<Marker, 'classId' | 'classKey'> | undefined,
   owner: MarkedClass,
 ): boolean {
-  return marker?.classKey === undefined ? marker?.classId === owner.id : marker.classKey === owner.markerKey;
+  return marker?.classKey === owner.markerKey || isKeylessMarkerFor(marker, owner.id);
 }
 
 /** Formats a marker as one line, with a checksum to detect corruption. */
@@ -111,7 +112,7 @@ export function formatMarker(marker: Marker): string {
   const keyPart = classKey === undefined ? '' : ` key=${classKey}`;
   const classPart = classId === undefined ? '' : ` class=${classId}${keyPart}`;
   const transferPart = transfer === undefined ? '' : ` ${formatTransfer(transfer)}`;
-  const text = `template-hub: v1 kind=${formatKind(kind)} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
+  const text = `template-hub: v1 kind=${spellMarkerKind(kind)} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
   return `${text} check=${checksum(text)}`;
 }
 
@@ -191,7 +192,7 @@ function parseLine(line: string): Marker[] {
     signature,
     check,
   ] = markerLine.exec(line) ?? [];
-  const kind = markerKinds.find((candidate) => formatKind(candidate) === kindText);
+  const kind = markerKinds.find((candidate) => spellMarkerKind(candidate) === kindText);
   if (text === undefined || kind === undefined || check !== checksum(text)) return [];
   if ((kind === 'link-copy') !== (from !== undefined)) return [];
   const ids = { vmid: Number(vmid), source: Number(source), ...(build !== undefined && { build }) };
@@ -209,11 +210,6 @@ function parseLine(line: string): Marker[] {
   return [
     classId === undefined ? lineage : { ...lineage, classId: Number(classId), ...(classKey && { classKey }) },
   ];
-}
-
-/** Link copies are stored as `arrival`. Existing markers and their signatures depend on that text. */
-function formatKind(kind: MarkerKind): string {
-  return kind === 'link-copy' ? 'arrival' : kind;
 }
 
 function checksum(text: string): string {

@@ -18,7 +18,7 @@ const profileSchema = z.object({
   pool: z.string().optional(),
   kind: z.enum(['qemu', 'lxc']),
   dataDisks: z.int(),
-  /** The storages of its disks, sorted. Release 0.9.0 did not record them. */
+  /** The storages of its disks, sorted. A stored profile may lack them. */
   storages: z.array(z.string()).readonly().optional(),
   /** When a scan first found the template, in epoch milliseconds. */
   discoveredAt: z.number(),

@@ -21,7 +21,7 @@ export type DiskRecord = z.output<typeof recordSchema>;
 
 type RecordRow = Pick<TemplateRow, 'diskRecord' | 'generation'>;
 
-/** Returns undefined if the guest has not been scanned, or only by 0.10.0 or earlier. */
+/** Returns undefined if no scan has recorded the disks of the guest's present generation. */
 export function readDiskRecord({ diskRecord, generation }: RecordRow): DiskRecord | undefined {
   const record = diskRecord ? recordSchema.parse(JSON.parse(diskRecord)) : undefined;
   return record?.generation === generation ? record : undefined;

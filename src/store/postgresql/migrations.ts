@@ -5,10 +5,12 @@ import type { Database } from '../database.ts';
 import {
   appliedMigrationsSchema,
   createMigrationsTableSql,
+  noticesSchema,
   selectAppliedMigrationsSql,
   selectPendingMigrations,
   type AppliedMigration,
   type Migration,
+  type MigrationOptions,
 } from '../migrations.ts';
 import { dropChangeTrackingSql, installChangeTracking } from './change-feed.ts';
 import { createPgClient, createClientConfig } from './connection.ts';
@@ -25,7 +27,7 @@ const migrationLock = 7_465_101;
 export async function migratePostgresql(
   url: string,
   migrations: readonly Migration[],
-  { signal, upgrade }: { signal?: AbortSignal; upgrade?: boolean } = {},
+  { signal, upgrade, warn }: MigrationOptions & { signal?: AbortSignal } = {},
 ): Promise<string[]> {
   const client = await connect(url, signal);
   try {
@@ -36,9 +38,11 @@ export async function migratePostgresql(
     const applied = await client.query<AppliedMigration>(selectAppliedMigrationsSql);
     const pending = selectPendingMigrations(migrations, applied.rows, upgrade);
     if (pending.length > 0) await client.query(dropChangeTrackingSql);
-    for (const migration of pending) await applyMigration(client, migration);
+    const notices: string[] = [];
+    for (const migration of pending) notices.push(...(await applyMigration(client, migration)));
     await installChangeTracking(client);
     await client.query('COMMIT');
+    for (const notice of notices) warn?.(notice);
     return pending.map((migration) => migration.name);
   } finally {
     await client.end();
@@ -49,13 +53,18 @@ export async function migratePostgresql(
 export async function migrateForReading(
   transaction: Database,
   migrations: readonly Migration[],
+  warn: (message: string) => void,
 ): Promise<void> {
   const applied = appliedMigrationsSchema.parse(
     await transaction.$queryRawUnsafe(selectAppliedMigrationsSql),
   );
   const pending = selectPendingMigrations(migrations, applied);
   if (pending.length > 0) await transaction.$executeRawUnsafe(dropChangeTrackingSql);
-  for (const { sql } of pending) await transaction.$executeRawUnsafe(sql);
+  for (const { sql, noticesSql } of pending) {
+    const notices = noticesSql ? await transaction.$queryRawUnsafe(noticesSql) : [];
+    await transaction.$executeRawUnsafe(sql);
+    for (const notice of noticesSchema.parse(notices)) warn(notice);
+  }
 }
 
 /** Connects to PostgreSQL with the usual settings, so that PgBouncer problems are detected at startup. */
@@ -77,11 +86,14 @@ async function connect(url: string, signal: AbortSignal | undefined): Promise<pg
   }
 }
 
-async function applyMigration(client: pg.Client, migration: Migration): Promise<void> {
+/** Applies and records a migration, and returns its notices. */
+async function applyMigration(client: pg.Client, migration: Migration): Promise<string[]> {
+  const notices = migration.noticesSql ? (await client.query(migration.noticesSql)).rows : [];
   await client.query(migration.sql);
   await client.query(
     `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
      VALUES ($1, $2, $3, CURRENT_TIMESTAMP, 1)`,
     [randomUUID(), migration.checksum, migration.name],
   );
+  return noticesSchema.parse(notices);
 }

@@ -28,7 +28,7 @@ export async function openSqlite(
   closeSync(openSync(file, 'a', privateFileMode));
   if (isNew) copyOwnership(file, dirname(file));
   const appliedMigrations = migrations ? migrateSqlite(file, migrations, options) : [];
-  // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
+  // An existing file may be world-readable. The migration has already rejected other programs' databases.
   if (migrations)
     for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, options.warn);
   const writes = { hasFailed: false };

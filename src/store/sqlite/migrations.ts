@@ -7,6 +7,7 @@ import { DatabaseError } from '../errors.ts';
 import {
   appliedMigrationsSchema,
   createMigrationsTableSql,
+  noticesSchema,
   selectAppliedMigrationsSql,
   selectPendingMigrations,
   type AppliedMigration,
@@ -41,13 +42,14 @@ export function migrateSqlite(
 function applyPending(
   database: Database.Database,
   migrations: readonly Migration[],
-  { upgrade, warn }: MigrationOptions,
+  { upgrade, warn, backUp = true }: MigrationOptions,
 ): string[] {
+  const notices: string[] = [];
   const apply = database.transaction(() => {
     database.exec(createMigrationsTableSql);
     const applied = readAppliedMigrations(database);
     const pending = selectPendingMigrations(migrations, applied, upgrade);
-    if (applied.length > 0 && pending[0]) {
+    if (backUp && applied.length > 0 && pending[0]) {
       // With a fixed name, backups do not accumulate if a server keeps restarting after a failed migration.
       const backup = `${database.name}.before-${pending[0].name}`;
       writeBackup(database.name, backup);
@@ -59,6 +61,8 @@ function applyPending(
     );
     if (pending.length > 0) dropChangeTracking(database);
     for (const migration of pending) {
+      if (migration.noticesSql)
+        notices.push(...noticesSchema.parse(database.prepare(migration.noticesSql).all()));
       database.exec(migration.sql);
       recordMigration.run(randomUUID(), migration.checksum, migration.name);
     }
@@ -67,7 +71,9 @@ function applyPending(
     return pending.map((migration) => migration.name);
   });
   database.pragma('foreign_keys = OFF');
-  return apply.immediate();
+  const names = apply.immediate();
+  for (const notice of notices) warn?.(notice);
+  return names;
 }
 
 /** Copies the committed state. The caller holds the write lock, so no other process can upgrade the file meanwhile. */

@@ -97,7 +97,11 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     expect((await show()).channels).toEqual(['latest 1']);
     await addReplica(201, 200);
     await record();
-    await addTemplate(300, 'ubuntu-3', { onSharedStorage: true, storageNames: 'nas' });
+    await addTemplate(300, 'ubuntu-3', {
+      onSharedStorage: true,
+      storageNames: 'nas',
+      cloneStorageNames: 'nas',
+    });
     const nas = { name: 'nas', type: 'nfs', content: 'images', shared: true, active: true, enabled: true };
     await store.prisma.storage.createMany({
       data: ['pve1', 'pve2'].map((node) => ({ ...nas, clusterId: 'lab', node })),

@@ -1,17 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseUpcomingWork } from '../../../src/features/placements/due-work.ts';
 import { evaluate, original, replica, type World } from './world.ts';
-
-test.each([
-  ['0.6.0', '[{"vmid":90019,"node":"lab2"},{"vmid":90019,"linkTo":"edge"}]'],
-  [
-    '0.7.0',
-    '[{"vmid":90019,"node":"lab2","startsAt":1798723983163},{"vmid":90019,"linkTo":"edge","startsAt":1798723983163}]',
-  ],
-])('the due work of release %s is still read, and plans no new work', (_release, stored) => {
-  const { newWork, dueWork } = parseUpcomingWork(stored);
-  expect([newWork, JSON.stringify(dueWork)]).toEqual([undefined, stored]);
-});
 
 const target = { vmid: 100, node: 'pve2' };
 

@@ -48,12 +48,11 @@ test('a failure that a clock recorded while it was ahead holds nothing up', () =
 
 test.each([
   [null, {}],
-  ['5f3a:9c1e', {}],
   [
     '{"template":"a","policy":"b","storages":"c","method":"d","room":7}',
     { template: 'a', policy: 'b', storages: 'c', method: 'd' },
   ],
-])('the inputs %s of release 0.5 can be read', (text, expected) => {
+])('the stored inputs %s can be read', (text, expected) => {
   expect(parseAttemptInputs(text)).toEqual(expected);
 });
 

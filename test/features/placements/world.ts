@@ -85,7 +85,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     sourceGeneration: null,
     diskBytes: 1024n,
     storageNames: 'lvm',
-    cloneStorageNames: null,
+    cloneStorageNames: change.storageNames === undefined ? 'lvm' : change.storageNames,
     onSharedStorage: false,
     tags: '',
     pool: null,

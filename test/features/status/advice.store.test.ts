@@ -38,6 +38,7 @@ test.each([
     kind: 'DEGRADED',
     code: 'STORAGE_LOW',
     subject: 'storage lvm',
+    title: 'Storage almost full',
     message: '',
     nodes: ['pve2'],
     cause,

@@ -266,7 +266,7 @@ test('channels without any template left are errors', async () => {
 });
 
 test('a template on the shared storage of an offline node is an error on the other nodes', async () => {
-  await change(200, { onSharedStorage: true, storageNames: 'nas' });
+  await change(200, { onSharedStorage: true, storageNames: 'nas', cloneStorageNames: 'nas' });
   await change(201, { state: 'MISSING' });
   await setPolicy({ sharedStorage: 'skip' });
   const nas = {

@@ -17,7 +17,7 @@ test.each<[string, Partial<TemplateRow>[], number[]]>([
   ['too small', [{ diskBytes: 5n }], []],
   ['large enough together', [{ diskBytes: 3n }, { diskBytes: 3n }], [100, 101]],
   ['on another node', [{ node: 'pve2' }], []],
-  ['on another storage', [{ storageNames: 'slow' }], []],
+  ['on another storage', [{ cloneStorageNames: 'slow' }], []],
   ['on the same shared storage', [{ node: 'pve2', onSharedStorage: true }], [100]],
 ])('previous images that are %s', (_name, images, vmids) => {
   const steps = advise({}, images).remedies.flatMap((remedy) => remedy.steps);
@@ -37,7 +37,7 @@ function advise(needs: object, images: Partial<TemplateRow>[], targets: string[]
     { clusterId: 'lab', node: 'pve1' },
     { kind: 'BLOCKED', code: 'NO_SPACE', subject: 'replicas', title: 'Full', summary: 'Full', cause },
   );
-  const image = { node: 'pve1', storageNames: 'fast', diskBytes: 50n, sourceGeneration: 'a' };
+  const image = { node: 'pve1', cloneStorageNames: 'fast', diskBytes: 50n, sourceGeneration: 'a' };
   return adviseOnSpace(problem, {
     measures: { 'pve1/fast': { total: 100, available: 4 } },
     reservePercent: 10,

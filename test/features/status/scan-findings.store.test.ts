@@ -10,7 +10,15 @@ test('a full storage shows the latest figures, which change neither its record n
   const { cluster, problemRecord, hubEvent } = store.prisma;
   const cause = { type: 'storage', storage: 'fast' };
   const scanFindings = JSON.stringify([
-    { kind: 'DEGRADED', code: 'STORAGE_LOW', subject: 'storage fast', message: '', nodes: ['pve1'], cause },
+    {
+      kind: 'DEGRADED',
+      code: 'STORAGE_LOW',
+      subject: 'storage fast',
+      title: 'Storage full',
+      message: '',
+      nodes: ['pve1'],
+      cause,
+    },
   ]);
   await cluster.create({ data: { id: 'lab', name: 'lab', host: 'pve1', configured: true, scanFindings } });
   const states = [];

@@ -351,7 +351,7 @@ test.each<[string, object, ProblemCode, Cause | undefined, boolean]>([
   const [id, details, code, cause, isMerged] = row;
   await addLink();
   const scanFindings = JSON.stringify([
-    { kind: 'BLOCKED', message: 'A finding', commands: ['fix'], ...details },
+    { kind: 'BLOCKED', title: 'Finding', message: 'A finding', commands: ['fix'], ...details },
   ]);
   await store.prisma.cluster.update({ where: { id }, data: { scanFindings } });
   const alone = await listProblems(store, clock);

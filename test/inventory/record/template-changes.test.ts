@@ -231,7 +231,7 @@ describe('the storage summary of a template', () => {
     'corrects a row that ignored an ISO on storage %s, and keeps the storages of its disks',
     (name, onSharedStorage) => {
       const drives = { scsi0: config.scsi0, ide2: `${name}:iso/a.iso,media=cdrom` };
-      const stored = { storageNames: 'a', onSharedStorage: true };
+      const stored = { storageNames: 'a', cloneStorageNames: 'a', onSharedStorage: true };
       const seen = { storages: [storage('pve1/a', { shared: true }), local] };
       const written = write(template({ vmid: 100, node: 'pve1', config: drives }), stored, seen);
       expect({ ...stored, ...written }).toMatchObject({

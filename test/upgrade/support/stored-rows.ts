@@ -53,6 +53,16 @@ const conversions: Record<string, readonly string[]> = {
   '20261229000000_version_machines': ['family_versions.builds', 'channel_moves.from_builds'],
   '20261229104500_merge_same_names': ['replication_policies.policy'],
   '20261231220000_state_names': ['templates.integrity'],
+  '20270108161224_stored_forms': [
+    'clusters.due_work',
+    'clusters.scan_findings',
+    'families.warnings',
+    'family_versions.builds',
+    'hub_events.problem',
+    'problem_records.details',
+    'replication_runs.trigger',
+    'replication_steps.basis',
+  ],
 };
 
 export async function readRows(provider: Provider, url: string): Promise<Tables> {

@@ -40,11 +40,11 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
       'Cannot copy a database onto itself. Specify a different database with --from or --to.',
     );
   const { force = false } = options;
+  const warn = (message: string) => writeLine(context.stderr, message);
   const { openCopySource } = await import('../../../store/copy-source.ts');
-  const from = await openCopySource(await toUrlWithoutTimeouts(source));
+  const from = await openCopySource(await toUrlWithoutTimeouts(source), warn);
   try {
     const { openStore } = await import('../../../store/store.ts');
-    const warn = (message: string) => writeLine(context.stderr, message);
     // An older target is upgraded only if it may be overwritten.
     const to = await openStore({ url: await toUrlWithoutTimeouts(target), upgrade: force, warn });
     try {

@@ -59,8 +59,6 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
     path: options.dataDir,
     temporary: isUnattended,
   });
-  if (directory.archive)
-    writeLine(context.stderr, `Moved the state of an older demo to ${directory.archive}`);
   const mirror = await startDemoMirror(new Date(context.clock.now()));
   try {
     const stored = await directory.readWorld();

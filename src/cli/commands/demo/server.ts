@@ -99,8 +99,6 @@ function buildConfig({ directory, world, addresses, mirrorUrl, port }: DemoServe
 /** The directory that contains the demo's database, log and saved simulator state. */
 export interface DemoDirectory {
   readonly folder: string;
-  /** Where the state of an older demo has just been moved, if there was any. */
-  readonly archive: string | undefined;
   /** Whether the directory holds the state of an earlier start. */
   readonly isResumed: boolean;
   readonly databaseFile: string;
@@ -116,16 +114,6 @@ export interface DemoDirectory {
 const databaseName = 'template-hub.db';
 const databaseNames = ['', '-wal', '-shm'].map((suffix) => databaseName + suffix);
 
-/** Moves the state of release 0.4 or older to a new subdirectory, because the examples do not fit its clusters. */
-function archiveFormerState(folder: string): string | undefined {
-  const formerWorld = 'simulated-clusters.json';
-  if (!existsSync(join(folder, formerWorld))) return undefined;
-  const archive = mkdtempSync(join(folder, 'previous-'));
-  for (const name of [...databaseNames, formerWorld])
-    if (existsSync(join(folder, name))) renameSync(join(folder, name), join(archive, name));
-  return archive;
-}
-
 /** Opens the demo directory. The default is `data/demo`, or a temp directory if `temporary` is set. */
 export function openDemoDirectory(options: {
   folder: string;
@@ -137,12 +125,10 @@ export function openDemoDirectory(options: {
     ? mkdtempSync(join(tmpdir(), 'template-hub-demo-'))
     : resolve(options.folder, options.path ?? join('data', 'demo'));
   mkdirSync(folder, { recursive: true, mode: privateDirectoryMode });
-  const archive = archiveFormerState(folder);
   const worldFile = join(folder, 'world.json');
   const databaseFile = join(folder, databaseName);
   return {
     folder,
-    archive,
     isResumed: existsSync(worldFile),
     databaseFile,
     logFile: join(folder, 'demo.log'),

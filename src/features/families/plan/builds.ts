@@ -121,8 +121,8 @@ function listCandidates<T extends BuildOriginal>(
 }
 
 function hasAccepted(stored: KnownVersion, { buildId, versionId }: BuildOriginal): boolean {
-  // A template that was never read has no build ID, and earlier releases stored only each template's version.
-  if (buildId === null || stored.accepted.length === 0) return versionId === stored.id;
+  // A template that was never read has no build ID.
+  if (buildId === null) return versionId === stored.id;
   return stored.accepted.includes(buildId);
 }
 

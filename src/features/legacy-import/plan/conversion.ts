@@ -228,7 +228,10 @@ function convertTemplate(row: LegacyRow, vmid: number, context: ConversionContex
 /** Converts the CPU, memory and disk details that some legacy databases store for a template. */
 function convertSpecs(
   row: LegacyRow,
-): Pick<TemplateData, 'cores' | 'memoryBytes' | 'diskBytes' | 'storageNames' | 'osType'> {
+): Pick<
+  TemplateData,
+  'cores' | 'memoryBytes' | 'diskBytes' | 'storageNames' | 'cloneStorageNames' | 'osType'
+> {
   const cores = readInteger(row['cpu_cores']);
   const memory = readNumber(row['memory_mb']);
   const disk = readNumber(row['disk_size_gb']);
@@ -237,6 +240,7 @@ function convertSpecs(
     memoryBytes: memory === undefined ? null : BigInt(Math.round(memory * mebibyte)),
     diskBytes: disk === undefined ? null : BigInt(Math.round(disk * gibibyte)),
     storageNames: readText(row['disk_storage']) ?? null,
+    cloneStorageNames: readText(row['disk_storage']) ?? null,
     osType: readText(row['os_type']) ?? null,
   };
 }

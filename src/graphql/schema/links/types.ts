@@ -1,4 +1,3 @@
-import { stringify } from 'yaml';
 import { mapName } from '../../../domain/name-map.ts';
 import { linkRulesSchema, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
@@ -52,13 +51,6 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     fromClusterId: t.exposeString('from', { description: 'ID of the source cluster.' }),
     toClusterId: t.exposeString('to', { description: 'ID of the target cluster.' }),
     ...deriveOutputFields(t, linkRuleOptions, (link) => ({ ...link })),
-    editedRules: t.string({
-      nullable: true,
-      description:
-        'Rules that were set through the API of version 0.3.0, as YAML for the clusters file. They do not apply. Null once the link is resumed.',
-      resolve: ({ editedRules }) =>
-        editedRules && stringify(JSON.parse(editedRules), { lineWidth: 0 }).trimEnd(),
-    }),
     storage: t.field({
       type: [NameMapping],
       description:

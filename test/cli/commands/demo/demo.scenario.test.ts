@@ -1,10 +1,8 @@
-import { existsSync, globSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { demoInputs } from '../../../../src/cli/commands/demo/examples.ts';
-import { readWorld } from '../../../../src/simulator/world/schema.ts';
 import { countInterruptedCopies, startDemo } from '../../../support/demo.ts';
-import { mixedWorldFile } from '../../../support/mixed-world.ts';
 import { openCliSession, type CliSession } from '../../session.ts';
 import { runHubInProcess } from '../../support.ts';
 
@@ -79,16 +77,6 @@ describe('template-hub demo', () => {
       stdout: expect.not.stringMatching(/example class|Rebuilding|✓/),
     });
     expect(existsSync(join(session.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
-  });
-
-  it('starts afresh and keeps the state of an older demo', async () => {
-    const world = JSON.stringify(await readWorld(mixedWorldFile));
-    writeFileSync(join(session.folder, 'simulated-clusters.json'), world);
-    writeFileSync(join(session.folder, 'template-hub.db'), 'old');
-    const { stdout } = await demo('--data-dir', '.', '--exit-when-settled', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ nodes: 5, replicas: 6, missing: 0 });
-    const kept = globSync(join(session.folder, 'previous-*', '*')).toSorted();
-    expect(kept.map((file) => readFileSync(file, 'utf8'))).toEqual([world, 'old']);
   });
 
   it('stays healthy, and its example mutations have a result', async () => {

@@ -65,10 +65,6 @@ test('two templates with the same version number stay unassigned if discovered i
   expect(listMembers([original(1), original(2, { name: 'debian-1-team', ctime: 1 })])).toEqual([]);
 });
 
-test('a version that was promoted in an earlier Template Hub release keeps its original template', () => {
-  expect(listMembers([original(1, { versionId: 1 }), original(2)], {})).toEqual([1]);
-});
-
 type Pin = 'unpinned' | 'promoted' | 'revoked';
 
 /** Builds a family whose version 1 has accepted the build of original 1. */

@@ -17,7 +17,7 @@ export function template(id: number, change: Partial<CheckedTemplate> = {}): Che
     buildId: 'a',
     integrity: 'VERIFIED',
     storageNames: 'lvm',
-    cloneStorageNames: null,
+    cloneStorageNames: change.storageNames === undefined ? 'lvm' : change.storageNames,
     lastVerifiedAt: null,
     unusableReason: undefined,
     ...change,
