@@ -31,7 +31,7 @@ const reading = { ...copyLimits, isolationLevel: 'Serializable' } as const;
  */
 export async function openCopySource(url: string, warn: Warn): Promise<CopySource> {
   try {
-    return toSource(await openStore({ url, mustExist: true }));
+    return toCopySource(await openStore({ url, mustExist: true }));
   } catch (error) {
     if (!(error instanceof DatabaseError && error.code === 'DATABASE_OUTDATED')) throw error;
     return url.startsWith('file:')
@@ -40,7 +40,8 @@ export async function openCopySource(url: string, warn: Warn): Promise<CopySourc
   }
 }
 
-function toSource(store: Store): CopySource {
+/** Makes an open store the source of a copy. */
+export function toCopySource(store: Store): CopySource {
   return { ...store, read: (work) => store.prisma.$transaction(work, reading) };
 }
 
@@ -53,7 +54,7 @@ async function openOlderSqlite(file: string, warn: Warn): Promise<CopySource> {
     await copySqlite(file, copy);
     migrateSqlite(copy, readBundledMigrations('sqlite'), { backUp: false, warn });
     const store = await openStore({ url: `file:${copy}` });
-    return { ...toSource(store), close: () => store.close().finally(remove) };
+    return { ...toCopySource(store), close: () => store.close().finally(remove) };
   } catch (error) {
     remove();
     throw error;

@@ -5,6 +5,7 @@ import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../src/app/main.ts';
 import { readClassBases } from '../../src/features/lookups/bases.ts';
+import { toCopySource } from '../../src/store/copy-source.ts';
 import { copyStore } from '../../src/store/copy.ts';
 import { backUpSqlite, restoreSqlite } from '../../src/store/sqlite/backup.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
@@ -116,6 +117,6 @@ test('a database with statistics keeps its schema, and can be backed up, restore
   expect(await readSchema('sqlite', `file:${restored}`)).toEqual(schema);
 
   await addTemplates(200, 1);
-  await copyStore({ from: store, to, force: true, confirm: async () => undefined });
+  await copyStore({ from: toCopySource(store), to, force: true, confirm: async () => undefined });
   expect(await to.prisma.template.count()).toBe(6);
 });

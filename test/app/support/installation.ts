@@ -63,7 +63,12 @@ export async function copyInstallation(origin: TestEnvironment, allowEarlyStop: 
     ],
   });
   const { store, clock, random, simulator, drive } = environment;
-  await copyStore({ from: origin.store, to: store, force: true, confirm: async () => undefined });
+  await copyStore({
+    from: toCopySource(origin.store),
+    to: store,
+    force: true,
+    confirm: async () => undefined,
+  });
   await store.prisma.recoveryState.updateMany({ data: { databaseId: await readDatabaseId(store) } });
   const keys = [...settings.secretKeys];
   const vault = createVault({ read: () => keys });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { toCopySource } from '../../../src/store/copy-source.ts';
 import { copyStore } from '../../../src/store/copy.ts';
 import { apiToken } from '../access/callers.ts';
 import { startHub, type StartedHub, type StartOptions } from '../start-hub.ts';
@@ -45,7 +46,12 @@ it('concurrent logouts of a session create a single revocation record', async ()
   const [source, target] = [await start(), await start()];
   const cookie = await login(source);
   await Promise.all([logout(source, cookie), logout(source, cookie)]);
-  await copyStore({ from: source.store, to: target.store, force: true, confirm: async () => undefined });
+  await copyStore({
+    from: toCopySource(source.store),
+    to: target.store,
+    force: true,
+    confirm: async () => undefined,
+  });
   expect(await target.store.prisma.revokedSession.count()).toBe(1);
 });
 
