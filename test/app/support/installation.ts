@@ -7,6 +7,7 @@ import { listProblems } from '../../../src/features/status/index.ts';
 import type { ObservedTemplate } from '../../../src/inventory/observation.ts';
 import { createVault } from '../../../src/lib/vault.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import { toCopySource } from '../../../src/store/copy-source.ts';
 import { copyStore, type Row } from '../../../src/store/copy.ts';
 import { readDatabaseId } from '../../../src/store/database-id.ts';
 import type { Store } from '../../../src/store/store.ts';
