@@ -41,7 +41,7 @@ export const gateTests = {
     'store/scoped',
     'features/classes/{access,limits}.',
     'features/families/trust.',
-    'inventory/proof/',
+    'inventory/{proof,trust}/',
     'cli/commands/tokens.',
     'dashboard/sign-in.',
     'lib/secret-leaks.',

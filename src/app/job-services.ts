@@ -27,6 +27,7 @@ import {
   createReplicator,
   createScheduler,
   findCancelledCopyError,
+  createTrustSources,
   recoverStepHandler,
   removalRunHandler,
   replicaStepHandler,
@@ -83,8 +84,11 @@ export function createJobServices(options: JobServicesOptions): {
 function createPlanningInputs(options: JobServicesOptions, links: LinkJobs): PlanningInputs {
   const { features } = options;
   const now = () => new Date(options.clock.now());
+  const loadFamilyLookup = (id: string) => features.families.loadFamilyLookup(options.store.prisma, id);
+  const trustOptions = { ...options, links: options.links ?? [], loadFamilyLookup };
   return {
-    loadFamilyLookup: (clusterId) => features.families.loadFamilyLookup(options.store.prisma, clusterId),
+    loadFamilyLookup,
+    getTrustSources: (clusterId) => createTrustSources(trustOptions, clusterId),
     listOriginalRemovals: (clusterId) => features.families.listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) =>
       gateRemovals({ ...options, inputs: toGateInputs(features) }, clusterId, removals),

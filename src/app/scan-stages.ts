@@ -27,6 +27,7 @@ import {
   readPolicy,
   recordScan,
   storeBlockers,
+  toProofContext,
   type ClusterPlan,
   type RecordedScan,
   type ScanOptions,
@@ -97,24 +98,20 @@ function scanOnce(scan: Scan): Promise<ClusterObservation> {
 function scanAndRefresh(scan: Scan): Promise<ClusterObservation> {
   const { engine, cluster, signal } = scan;
   return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () =>
-    engine.withEarlyStop(
-      { ...engine, client: cluster.client, signal },
-      await readObservation(scan),
-      async (proven) => {
-        const { observation } = proven;
-        const summary = await recordEverywhere(scan, proven);
-        if (summary.isRecorded && isReached(observation)) {
-          await scan.reconcile('families');
-          await runStage(engine, { stage: 'blockers', clusterId: cluster.id, signal }, async () => {
-            await refreshBlockers(scan, observation);
-            await scan.links.refreshBlockers({ observation, signal });
-          });
-        }
-        // The announcement comes last, so that nobody sees new facts with old blockers.
-        emitScanEvents(scan, observation, summary);
-        return summary;
-      },
-    ),
+    engine.withEarlyStop(toProofContext(scan), await readObservation(scan), async (proven) => {
+      const { observation } = proven;
+      const summary = await recordEverywhere(scan, proven);
+      if (summary.isRecorded && isReached(observation)) {
+        await scan.reconcile('families');
+        await runStage(engine, { stage: 'blockers', clusterId: cluster.id, signal }, async () => {
+          await refreshBlockers(scan, observation);
+          await scan.links.refreshBlockers({ observation, signal });
+        });
+      }
+      // The announcement comes last, so that nobody sees new facts with old blockers.
+      emitScanEvents(scan, observation, summary);
+      return summary;
+    }),
   );
 }
 

@@ -29,7 +29,7 @@ const header = [
 const keyComments: Readonly<Record<string, readonly string[]>> = {
   host: ['Address of a node, or a list of nodes for failover.'],
   fingerprint: ['After a certificate renewal, run: template-hub cluster pin <id> --replace'],
-  trust: ['Only originals in these pools are replicated.'],
+  trust: ['Only originals that match this rule are replicated, whatever their permissions.'],
   trusted_copies: [
     'The first scan trusts only these existing copies. Use "template-hub template adopt" for others.',
   ],

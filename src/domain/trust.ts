@@ -4,7 +4,8 @@ import { vmidRangeSchema } from './vmid.ts';
 
 /**
  * The locations in a cluster where only template maintainers can create guests. Names, notes and tags cannot
- * serve this purpose, because the owner of a guest can change them.
+ * serve this purpose, because the owner of a guest can change them. A rule replaces the default, in which Proxmox's
+ * permissions decide (`inventory/trust/rules.ts`).
  */
 export const trustRuleSchema = z
   .strictObject({
@@ -18,7 +19,7 @@ export const trustRuleSchema = z
 
 export type TrustRule = z.output<typeof trustRuleSchema>;
 
-/** Returns whether a guest is in a trusted pool or VMID range. Without a rule, every guest is trusted. */
+/** Returns whether a guest is in a trusted pool or VMID range. Without a rule, no location is excluded. */
 export function isTrusted(
   rule: TrustRule | undefined,
   { vmid, pool }: { vmid: number; pool?: string | null },
@@ -44,7 +45,7 @@ export function includesTrustedLocation(
 
 /**
  * Returns the reason why a family cannot use `removeOriginals`, or undefined if every cluster that the family
- * covers has a trust rule. Without a rule, any guest owner could add versions that displace the real ones.
+ * covers has a trust rule. Deleting originals needs an explicit statement of who may add the versions that displace them.
  * A family with a source needs no rule, because only its own builds can join it.
  */
 export function findMissingTrust(
@@ -55,5 +56,5 @@ export function findMissingTrust(
     .filter(({ id, trust }) => !trust && (family.originals.clusters?.includes(id) ?? true))
     .map(({ id }) => id);
   if (!family.removeOriginals || family.source || ids.length === 0) return undefined;
-  return `requires a "trust" rule in each of the family's clusters, so that other users' templates cannot displace yours; add "trust": {"pools": ["templates"]} or a similar rule to: ${ids.join(', ')}`;
+  return `requires a "trust" rule in each of the family's clusters, so that other users' templates cannot displace yours; a rule replaces the default, so list the "pools" or "vmidRanges" of every original that you use in: ${ids.join(', ')}`;
 }

@@ -21,6 +21,8 @@ import type { ProofContext } from './proof/first-use.ts';
 import { proveObservation } from './proof/verification.ts';
 import { readRecordInputs, type RecordSummary } from './record/recorder.ts';
 import { whereInCluster } from './template-rows.ts';
+import { createPermissionReader, type PermissionReader } from './trust/permissions.ts';
+import type { Obstacle } from './trust/verdict.ts';
 
 export interface ProvenScan {
   observation: ClusterObservation;
@@ -42,6 +44,8 @@ interface FullScan {
   /** The position in the database's change feed up to which no change is known to affect this cluster. */
   cursor: string;
   readonly verifiedIds: readonly number[];
+  /** Set if verdicts were due, but the permissions were unreadable. The result holds only while that lasts. */
+  readonly obstacle: Obstacle | undefined;
   readonly readProof: () => ProofChanges;
 }
 
@@ -65,10 +69,12 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
     const cursor = await store.changes.findEnd(last?.cursor);
     const stored = await digestStoredInputs(store, scanned);
     const inputs = `${digestObservation(scanned)} ${stored}`;
+    const readPermissions = createPermissionReader(context);
     const isUnchanged =
       last?.inputs === inputs &&
       Math.abs(at - last.at) < maxAgeMs &&
-      !(await hasChangedRows(store, clusterId, { after: last.cursor, until: cursor }));
+      !(await hasChangedRows(store, clusterId, { after: last.cursor, until: cursor })) &&
+      (last.obstacle === undefined || last.obstacle === (await readPermissions()).failure);
     if (isUnchanged && isAllowed(clusterId)) {
       last.cursor = cursor;
       const observation = applyProof(scanned, last.readProof());
@@ -77,12 +83,12 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
     }
 
     fullScans.delete(clusterId);
-    const { observation, hasQueriedProxmox } = await prove(context, scanned);
+    const { observation, hasQueriedProxmox, obstacle } = await prove(context, scanned, readPermissions);
     const { isRecorded, verifiedIds } = await record({ observation });
     const isRepeatable = isRecorded && !hasQueriedProxmox && stored !== undefined;
     if (isRepeatable && stored === (await digestStoredInputs(store, scanned))) {
       const readProof = pack(extractProof(scanned, observation));
-      fullScans.set(clusterId, { at, inputs, cursor, verifiedIds, readProof });
+      fullScans.set(clusterId, { at, inputs, cursor, verifiedIds, obstacle, readProof });
     }
     return observation;
   };
@@ -162,16 +168,28 @@ async function hasChangedRows(
 
 /**
  * Calls `proveObservation`, and reports whether it sent further requests to Proxmox. If it did, the result depends on
- * more than the observation, and must not be reused.
+ * more than the observation, and must not be reused. A failed attempt to read the permissions is reported as `obstacle`
+ * instead, because an account can lack that privilege for good.
  */
-async function prove(context: ProofContext, scanned: ClusterObservation) {
+async function prove(context: ProofContext, scanned: ClusterObservation, readPermissions: PermissionReader) {
   let hasQueriedProxmox = false;
+  let obstacle: Obstacle | undefined;
+  const readAndNote: PermissionReader = async () => {
+    const reading = await readPermissions();
+    obstacle = reading.failure;
+    hasQueriedProxmox ||= obstacle === undefined;
+    return reading;
+  };
   const call: ProxmoxClient['call'] = (request) => {
     hasQueriedProxmox = true;
     return context.client.call(request);
   };
-  const observation = await proveObservation({ ...context, client: { ...context.client, call } }, scanned);
-  return { observation, hasQueriedProxmox };
+  const observation = await proveObservation(
+    { ...context, client: { ...context.client, call } },
+    scanned,
+    readAndNote,
+  );
+  return { observation, hasQueriedProxmox, obstacle };
 }
 
 type ProofChanges = ReturnType<typeof extractProof>;

@@ -1,5 +1,4 @@
 import type { Integrity, IntegrityCode } from '../../prisma/types.ts';
-import { isTrusted } from '../domain/trust.ts';
 import { checkDrift, followsSource, type DriftRow } from './drift.ts';
 import { isDataDisk } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
@@ -13,6 +12,7 @@ import {
 import { findStandInBlocker, shareFamily, type FamilyLookup } from './lineage/successors.ts';
 import { findLinkedOriginal, toLinkCopy } from './link-originals.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
+import { explainVerdict, passesTrust } from './trust/verdict.ts';
 
 /** The result of a template's integrity checks. Only VERIFIED templates are served and copied. */
 export interface IntegrityResult {
@@ -95,18 +95,21 @@ export const untrustedOriginal: IntegrityResult = {
 };
 
 /**
- * Applies the cluster's trust rule to originals. Replicas share the result of their original. Guests that
- * Template Hub created for a link or a class may be in any pool.
+ * Applies the cluster's trust rule, or else their verdicts, to originals. Replicas share the result of their original.
+ * Guests that Template Hub created for a link or a class may be in any pool.
  */
 function checkTrust(template: ObservedTemplate, context: IntegrityContext): IntegrityResult | undefined {
   const { observation, lineages, templatesByVmid, rows } = context;
-  if (observation.trust === undefined) return undefined;
   const isOutside = (candidate: ObservedTemplate) => {
     const { role = 'original', marked, origin } = lineages.get(candidate.vmid) ?? {};
-    return role === 'original' && !marked && !origin && !isTrusted(observation.trust, candidate);
+    return role === 'original' && !marked && !origin && !passesTrust(observation.trust, candidate);
   };
-  const reason = "is outside the cluster's trusted pools and VMID ranges";
-  if (isOutside(template)) return { integrity: 'UNTRUSTED', integrityDetail: `The template ${reason}` };
+  const explain = (original: ObservedTemplate | undefined) => {
+    if (observation.trust) return "is outside the cluster's trusted pools and VMID ranges";
+    return original?.verdict ? explainVerdict(original.verdict) : 'was not trusted';
+  };
+  if (isOutside(template))
+    return { integrity: 'UNTRUSTED', integrityDetail: `The template ${explain(template)}` };
 
   const { role, sourceVmid, sourceReused } = lineages.get(template.vmid) ?? {};
   if (role !== 'replica' || sourceVmid === undefined) return undefined;
@@ -114,7 +117,7 @@ function checkTrust(template: ObservedTemplate, context: IntegrityContext): Inte
   // Deleting an untrusted original must not make its replicas trusted.
   const isUntrusted = source ? isOutside(source) : rows.get(template.vmid)?.integrity === 'UNTRUSTED';
   return isUntrusted
-    ? { integrity: 'UNTRUSTED', integrityDetail: `Original ${sourceVmid} ${reason}` }
+    ? { integrity: 'UNTRUSTED', integrityDetail: `Original ${sourceVmid} ${explain(source)}` }
     : undefined;
 }
 

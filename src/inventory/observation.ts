@@ -9,6 +9,7 @@ import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
 import type { Settings } from './settings.ts';
+import type { Verdict } from './trust/verdict.ts';
 
 export type ObservedNodeState = 'ONLINE' | 'OFFLINE' | 'UNKNOWN';
 
@@ -156,6 +157,8 @@ export interface ObservedTemplate {
   name: string;
   tags: string[];
   pool?: string;
+  /** Set if only its node has listed the template, because that list has no pools. */
+  isPoolUnknown?: boolean;
   lock?: string;
   /** Whether its lock will end, or has just ended, without anyone's help. Set by `checkLocks`. */
   isLockTemporary?: boolean;
@@ -169,6 +172,8 @@ export interface ObservedTemplate {
   history?: TemplateHistory;
   /** Set by `proveObservation`: whether a backup may have replaced the recorded guest without changing its identity. */
   mayBeBackup?: boolean;
+  /** Set by `proveObservation` if the template is an original, and its cluster has no trust rule. */
+  verdict?: Verdict;
   failure?: Reason;
 }
 
@@ -206,7 +211,7 @@ export interface ClusterObservation {
   certificateEnd?: number;
   /** The cluster name in Proxmox; undefined on a standalone node. */
   pveName?: string;
-  /** The cluster's trust rule at the time of the scan; undefined if every original is trusted. */
+  /** The cluster's trust rule at the time of the scan; undefined if each original's `verdict` decides. */
   trust?: TrustRule;
   /** The originals that links may have copied to this cluster. Set by `proveObservation`. */
   originals?: LinkedOriginals;

@@ -3,6 +3,7 @@
  *
  * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
  */
+import { getAccountUser } from '../domain/account.ts';
 import type { ProxmoxClient } from './client.ts';
 import { listAcl, listRoles, listUsers, type AclEntry, type Permissions } from './endpoints/access.ts';
 import { isProxmoxError } from './errors.ts';
@@ -32,6 +33,14 @@ export interface HeldPrivilege {
 export interface GuestAccess {
   /** Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. */
   listExcess(guest: GuestLocation, other: GuestLocation): readonly HeldPrivilege[];
+  /** Lists the users and tokens that may create, convert and delete `guest`, but not every guest. */
+  listLimitedAccounts(guest: GuestLocation): readonly string[];
+  /**
+   * Lists the pools whose guests `account` can see, but not the pool itself. `<pool>/*` stands for nested pools.
+   *
+   * @param held - The permissions of `account`.
+   */
+  listHiddenPools(account: string, held: Permissions): readonly string[];
 }
 
 /** The ACL is `forbidden` until a privilege is granted, and `unavailable` after a failed request. */
@@ -48,8 +57,9 @@ export async function readGuestAccess(
     return 'forbidden';
   try {
     const entries = await listAcl(client, { signal });
-    // Only entries on pools and on single guests make guests differ.
-    if (!entries.some(({ path }) => /^\/(?:pool|vms\/)/.test(path))) return { listExcess: () => [] };
+    // Only entries on pools and guests make guests differ. One on /vms can, because it does not replace a pool's roles.
+    if (!entries.some(({ path }) => /^\/(?:pool|vms)/.test(path)))
+      return createGuestAccess({ entries, roles: [], users: [] });
     const [roles, users] = await Promise.all([listRoles(client, { signal }), listUsers(client, { signal })]);
     return createGuestAccess({ entries, roles, users });
   } catch (error) {
@@ -84,7 +94,26 @@ export function createGuestAccess({ entries, roles, users }: AccessRules): Guest
   };
   // A plan repeats each comparison for every node, and a realm can have thousands of users.
   const cache = new Map<string, HeldPrivilege[]>();
+  const limitedCache = new Map<string, string[]>();
+  const listAllocating = (user: User, guest: GuestLocation) =>
+    new Set(
+      listHeld(user, guest).flatMap(({ account, privilege }) =>
+        privilege === requiredTo.createGuests ? account : [],
+      ),
+    );
   return {
+    listLimitedAccounts: (guest) =>
+      limitedCache.getOrInsertComputed(toPaths(guest).join(' '), () =>
+        users.flatMap((user) => [...listAllocating(user, guest).difference(listAllocating(user, {}))]),
+      ),
+    listHiddenPools(account, held) {
+      const user = users.find(({ id }) => id === getAccountUser(account));
+      if (user === undefined) return [];
+      const id = user.separatedTokens.includes(account) ? account : user.id;
+      return listUnauditedPools([...byPath.keys()], held).filter((pool) =>
+        holds(listHeld(user, { pool }), id, requiredTo.readGuests),
+      );
+    },
     listExcess(guest, other) {
       const key = JSON.stringify([guest, other].map(toPaths));
       const excess =
@@ -93,6 +122,15 @@ export function createGuestAccess({ entries, roles, users }: AccessRules): Guest
       return excess;
     },
   };
+}
+
+/** Proxmox reports the caller's permissions on /pool and on each path of the ACL (`get_effective_permissions`). */
+function listUnauditedPools(paths: readonly string[], held: Permissions): string[] {
+  return ['/pool', ...paths.filter((path) => path.startsWith('/pool/'))].flatMap((path) => {
+    const propagates = held[path]?.[requiredTo.readPools];
+    const own = propagates === undefined && path !== '/pool' ? [path] : [];
+    return [...own, ...(propagates ? [] : [`${path}/*`])].map((hidden) => hidden.slice('/pool/'.length));
+  });
 }
 
 function holds(held: readonly HeldPrivilege[], account: string, privilege: string): boolean {

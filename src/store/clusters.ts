@@ -19,7 +19,7 @@ export interface ConfiguredCluster extends ClusterEndpoints {
 }
 
 /**
- * Reads a cluster's trust rule. Returns undefined if the cluster trusts every original.
+ * Reads a cluster's trust rule. Returns undefined if it has none.
  *
  * @throws If the cluster does not exist, so that a wrong ID cannot pass for a cluster without a rule.
  */

@@ -114,3 +114,36 @@ test("a deleted original's page lists its image and recovers it", async () => {
   const recovered = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 9000 } });
   expect(recovered).toMatchObject({ state: 'PRESENT', history: 'RECOVERED', integrity: 'VERIFIED' });
 });
+
+test("a tenant's templates are a note and a warning, and their pages adopt them", async () => {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ storage: 'data', nodes: 2, shared: 0 })),
+    speed: 200,
+    config: { scanInterval: 1000 },
+  });
+  onTestFinished(() => dashboard.close());
+  await dashboard.hub().jobs?.settled();
+  const { simulator } = dashboard;
+  const { name } = buildTemplate(9000, 'pve1', { storage: 'data', bytes: 1 });
+  await simulator.control({ do: 'set-user', user: { id: 'tenant@pve' } });
+  for (const [vmid, ownName] of [
+    [500, name],
+    [501, 'app'],
+  ] as const) {
+    const guest = { ...buildTemplate(vmid, 'pve2', { storage: 'data', bytes: 2 ** 20 }), name: ownName };
+    await simulator.control({
+      do: 'set-acl',
+      acl: { path: `/vms/${vmid}`, id: 'tenant@pve', role: 'PVEVMAdmin' },
+    });
+    await simulator.control({ do: 'add-guest', guest });
+  }
+  const page = await dashboard.open('/templates/lab/500');
+  await page.getByText('Untrusted template has a trusted name').first().waitFor();
+  await page.goto(`${dashboard.url}/templates/lab/501`);
+  await page.locator('.page-header').getByRole('button', { name: 'Adopt' }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Adopt' }).click();
+  await dialog.waitFor({ state: 'hidden' });
+  const adopted = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 501 } });
+  expect(adopted).toMatchObject({ integrity: 'VERIFIED', trustVerdict: 'ACCEPTED' });
+});

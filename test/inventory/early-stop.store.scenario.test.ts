@@ -135,6 +135,12 @@ test('scans are full while the proof has to ask Proxmox', async () => {
   expect((await scan()).isEarly).toBe(false);
 });
 
+test('a scan is full once the permissions fail in another way', async () => {
+  expect(await readRow(100)).toMatchObject({ trustVerdict: 'PROVISIONAL' });
+  cluster.faults.set('/access/permissions', 'UNREACHABLE');
+  expect((await scan()).isEarly).toBe(false);
+});
+
 test('a full scan reads no table that the comparison misses', async () => {
   const models = new Set<string | undefined>();
   store = watchStore(store, {

@@ -92,13 +92,13 @@ function parseCopyArgument(text: string): number {
 export function registerAdopt(group: Command, context: CliContext): void {
   const adopt = group
     .command('adopt')
-    .description('make a template an original or a copy, or accept the edits to a copy')
+    .description('trust a template, make it an original or a copy, or accept its edits')
     .argument('<template>', "a VMID, or an original's name", parseTemplateArgument)
     .option(...clusterOption)
     .option('--as-original', 'make the template an original')
     .option('--as-copy', 'make an unverified template a replica, which is used and deleted like any other')
     .option('--yes', 'skip confirmation (required without a terminal)')
-    .addHelpText('after', formatExamples('template adopt 100 --as-original'));
+    .addHelpText('after', formatExamples('template adopt 500', 'template adopt 100 --as-original'));
   addApiOptions(adopt).action((reference: TemplateReference, options: AdoptOptions) =>
     adoptTemplate(reference, options, context),
   );

@@ -1,7 +1,9 @@
 import type { ClusterConfig } from '../../config/config.ts';
-import { isTrusted, type TrustRule } from '../../domain/trust.ts';
+import { isTrusted } from '../../domain/trust.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
+import { previewProof, previewVerdicts, type StoreReader } from '../../inventory/proof/verification.ts';
+import { createPermissionReader } from '../../inventory/trust/permissions.ts';
+import { isInService, obstacleReasons } from '../../inventory/trust/verdict.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
@@ -68,9 +70,7 @@ export async function diagnoseCluster(
   const [status, definitions, observation] = await Promise.all([
     tryRequest(getClusterStatus(client)),
     tryRequest(listStorageDefinitions(client)),
-    scanForDoctor(client).then((scan) =>
-      previewProof(scan, { readStore, trustedCopies: cluster.trustedCopies }),
-    ),
+    previewScan(cluster, client, readStore),
   ]);
   const context = { cluster, client, version, policy, status, definitions, observation, readStore };
   const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
@@ -78,9 +78,20 @@ export async function diagnoseCluster(
   return [connection, ...versionChecks, ...configChecks, ...expiryChecks, ...(await runChecks(context))];
 }
 
+async function previewScan(
+  { trust, trustedCopies }: ClusterConfig,
+  client: ProxmoxClient,
+  readStore: StoreReader | undefined,
+): Promise<ClusterObservation> {
+  const proven = await previewProof(
+    { ...(await scanForDoctor(client)), trust },
+    { readStore, trustedCopies },
+  );
+  return previewVerdicts(proven, { readStore, readPermissions: createPermissionReader({ client }) });
+}
+
 async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
   const { client, policy, observation } = context;
-  const { trust } = context.cluster;
   const nodes = listOnlineNodes(context);
   const checks = await Promise.all([
     runCheck('nodes', async () => checkMembers(context.status)),
@@ -98,10 +109,8 @@ async function runChecks(context: DiagnosisContext): Promise<CheckResult[]> {
       ? [
           runCheck('vmids', () => diagnoseVmids(context)),
           runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
-          runCheck('templates', () =>
-            diagnosePlan(client, { observation: { ...observation, trust }, policy }),
-          ),
-          checkTrustRule(trust, observation),
+          runCheck('templates', () => diagnosePlan(client, { observation, policy })),
+          checkTrust(observation),
         ]
       : [[describeScanFailure(observation)]]),
   ]);
@@ -173,18 +182,25 @@ function listOnlineNodes({ status }: DiagnosisContext): string[] {
   return members.filter((member) => member.online).map((member) => member.name);
 }
 
-function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObservation): CheckResult[] {
+function checkTrust({ trust: rule, templates }: ClusterObservation): CheckResult[] {
   const { pass, warn } = reportOn('trust');
-  if (rule === undefined)
-    return [
-      pass(
-        'no rule is set, so the templates of any Proxmox user are used (see docs/guides/trusted-templates.md)',
-      ),
-    ];
+  if (rule === undefined) return [checkVerdicts(templates)];
   if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))
     return [pass('only originals in the trusted pools and VMID ranges are used')];
   const message = `no template matches the trust rule; check its pools and VMID ranges, and that the account has ${requiredTo.readPools} on the pools`;
   return [warn('SOURCE_UNTRUSTED', message)];
+}
+
+function checkVerdicts(templates: ClusterObservation['templates']): CheckResult {
+  const { pass, warn } = reportOn('trust');
+  const obstacle = templates.find(({ verdict }) => verdict?.obstacle)?.verdict?.obstacle;
+  if (obstacle) {
+    const message = `Template Hub cannot tell who may change new templates, because ${obstacleReasons[obstacle]}`;
+    return warn('PERMISSIONS_UNREADABLE', message);
+  }
+  const refused = templates.flatMap(({ vmid, verdict }) => (verdict && !isInService(verdict) ? vmid : []));
+  const list = refused.length > 0 ? `: ${refused.join(', ')}` : '';
+  return pass(`new templates of accounts that are limited to some guests are not used${list}`);
 }
 
 function checkPolicy(cluster: ClusterConfig, policy: ReplicationPolicy): CheckResult[] {

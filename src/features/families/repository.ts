@@ -146,7 +146,7 @@ export interface StoredOriginal extends BuildOriginal {
 
 /** A template of doubtful origin stays out. A damaged link copy stays a member, although lookups do not return it. */
 const canJoinByIntegrity: Record<Integrity, boolean> = {
-  UNTRUSTED: false, // An original outside the trusted pools and VMID ranges
+  UNTRUSTED: false, // An original that a tenant may have made
   UNVERIFIED: false, // A guest whose notes say that it is a copy, without proof
   VERIFIED: true,
   DISK_MISSING: true, // A link copy that has lost a disk

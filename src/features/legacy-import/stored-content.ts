@@ -4,6 +4,8 @@ const templateFields = {
   id: true,
   name: true,
   vmid: true,
+  trustVerdict: true,
+  trustFacts: true,
   clusterIp: true,
   clusterId: true,
   node: true,

@@ -12,7 +12,7 @@ import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
-import { observeAndProve, readClusterKey } from '../replication/index.ts';
+import { createTrustSources, observeAndProve, readClusterKey } from '../replication/index.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 
@@ -65,7 +65,9 @@ export async function observeLinkedCluster(
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
-  return observeAndProve(context, { client: getClient(context, clusterId), clusterId, cache, signal });
+  const trustSources = createTrustSources(context, clusterId);
+  const client = getClient(context, clusterId);
+  return observeAndProve({ ...context, trustSources }, { client, clusterId, cache, signal });
 }
 
 /**
@@ -82,7 +84,8 @@ export async function confirmLinkedCluster(
   const nodes = observation.nodes.map(({ name }) => name);
   const client = getClient(context, clusterId);
   const confirmed = await confirmObservation({ client, observation, cache, nodes, sources: [], signal });
-  return proveObservation({ ...context, client, signal }, confirmed);
+  const trustSources = createTrustSources(context, clusterId);
+  return proveObservation({ ...context, client, signal, trustSources }, confirmed);
 }
 
 /** Combines a cluster's scan result with its templates, families and policy from the database. */

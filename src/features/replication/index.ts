@@ -57,6 +57,7 @@ export {
   isReached,
   readObservation,
   observeAndProve,
+  toProofContext,
   verifyLineage,
   recordScan,
 } from './scan.ts';
@@ -94,3 +95,4 @@ export { createRecoveryRunHandler } from './recover.ts';
 export { removalRunHandler } from './removal-requests.ts';
 export { readRunTitles } from './run-titles.ts';
 export { partitionPlannedRemovals } from './removals.ts';
+export { createTrustSources } from './trust-sources.ts';

@@ -3,6 +3,7 @@ import type { StepSpec } from '../../guests/index.ts';
 import { createEarlyStop, type EarlyStop } from '../../inventory/early-stop.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import type { TrustSources } from '../../inventory/trust/judgement.ts';
 import {
   createJobRuntime,
   type EngineCluster,
@@ -59,6 +60,8 @@ export interface PlanningInputs {
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  /** Returns what the verdicts on a cluster's originals need to know about families, links and names. */
+  getTrustSources(clusterId: string): TrustSources;
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,

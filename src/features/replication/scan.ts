@@ -26,10 +26,14 @@ export function readObservation(options: ScanOptions): Promise<ClusterObservatio
 
 /** Checks the origin of the observed templates. */
 export function verifyLineage(
-  { engine, cluster: { client }, signal }: ScanOptions,
+  options: ScanOptions,
   observation: ClusterObservation,
 ): Promise<ClusterObservation> {
-  return proveObservation({ ...engine, client, signal }, observation);
+  return proveObservation(toProofContext(options), observation);
+}
+
+export function toProofContext({ engine, cluster: { id, client }, signal }: ScanOptions): ProofContext {
+  return { ...engine, client, signal, trustSources: engine.planning.getTrustSources(id) };
 }
 
 type ReadContext = Pick<ProofContext, 'store' | 'logger'> & Pick<ObserveOptions, 'clock'>;
@@ -37,7 +41,7 @@ type ReadOptions = Omit<ObserveOptions, 'known' | 'trust' | 'clock'>;
 
 /** Reads the state of a cluster and checks the origin of its templates, without recording the scan. */
 export async function observeAndProve(
-  context: ReadContext,
+  context: ReadContext & Required<Pick<ProofContext, 'trustSources'>>,
   options: ReadOptions,
 ): Promise<ClusterObservation> {
   const { client, signal } = options;

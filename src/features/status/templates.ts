@@ -4,6 +4,7 @@ import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -33,12 +34,13 @@ import {
   createRemoveRemedy,
   createRenameStep,
 } from './template-remedies.ts';
+import { readUntrustedOriginals } from './untrusted.ts';
 
 const subject = 'templates';
 
 const integrityProblems = {
   UNVERIFIED: { kind: 'UNVERIFIED', title: 'Template unverified' },
-  // The administrator's trust rule excludes these templates on purpose.
+  // The administrator's trust rule excludes these templates on purpose, or their original has a problem of its own.
   UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO', title: 'Template untrusted' },
   DISK_MISSING: { kind: 'DISK_MISSING', title: 'Disk missing' },
   MODIFIED: { kind: 'MODIFIED', title: 'Copy modified' },
@@ -86,7 +88,8 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
   const forLostStorage = await readStorageSuggestions(prisma, rows, { images, evaluation });
   return rows.flatMap((guest) => {
     const { integrity: code, integrityDetail } = guest;
-    if (code === 'VERIFIED') return [];
+    // `readUntrustedOriginals` reports the originals that have a verdict.
+    if (code === 'VERIFIED' || (code === 'UNTRUSTED' && guest.trustVerdict !== null)) return [];
     const cluster = clusters.find(({ id }) => id === guest.clusterId);
     const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;
@@ -101,11 +104,13 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
         : suggestRepair(guest, exclusion, scope?.clusters));
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
     const effect = isDoubtfulOriginal ? 'is not copied' : 'is out of service';
+    const isUntrustedCopy = code === 'UNTRUSTED' && getTemplateRole(guest) !== 'original';
+    const finding = isUntrustedCopy ? 'its original is not trusted' : findings[code];
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
-      summary: addSentence(`${formatGuest(guest)} ${effect}, because ${findings[code]}`, note),
+      summary: addSentence(`${formatGuest(guest)} ${effect}, because ${finding}`, note),
       message: addSentence(`${formatGuest(guest)} ${effect}. ${integrityDetail ?? code}`, note),
       // All copies drift when their original changes.
       discriminator: (code === 'OUTDATED' ? guest.sourceVmid : null) ?? guest.vmid,
@@ -273,6 +278,7 @@ export const templateTopic: Topic = {
   rules: [listSurplus, listUnselectedAdoptions],
   sources: [
     readIntegrityProblems,
+    readUntrustedOriginals,
     readLostMarkers,
     readLostOriginals,
     readSharedNames,

@@ -43,7 +43,8 @@ export const Integrity = defineEnum<stored.Integrity>('Integrity', {
   values: {
     VERIFIED: 'The template passed all checks.',
     UNVERIFIED: "The template's notes or name mark it as a copy, but Template Hub cannot verify its origin.",
-    UNTRUSTED: "The template or its original is outside the cluster's trusted pools and VMID ranges.",
+    UNTRUSTED:
+      "The template or its original is outside the cluster's trust rule. Without a rule, an account that is limited to some guests could change it, or its permissions could not be read yet.",
     DISK_MISSING: 'The template is a copy with a missing disk.',
     MODIFIED: 'The template is a copy whose settings were edited by hand.',
     OUTDATED: "The template is a copy, and the original's settings have changed since the copy was made.",

@@ -193,6 +193,8 @@ async function saveTemplate(
     assignedName: null,
     generation: null,
     history: null,
+    trustVerdict: null,
+    trustFacts: null,
     bootCdDrive: null,
     bootIso: null,
     mayBeNewer: false,

@@ -1,7 +1,8 @@
 /** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
-import { isTrusted, type TrustRule } from '../../domain/trust.ts';
+import type { TrustRule } from '../../domain/trust.ts';
 import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { passesTrust } from '../trust/verdict.ts';
 import type { RemoteOrigin } from './marker.ts';
 import {
   readProfile,
@@ -70,7 +71,8 @@ export interface Lineage {
   mayBeNewer?: boolean;
 }
 
-export type LineageTemplate = ProfiledTemplate & Partial<Pick<ObservedTemplate, 'node' | 'proof'>>;
+export type LineageTemplate = ProfiledTemplate &
+  Partial<Pick<ObservedTemplate, 'node' | 'proof' | 'verdict'>>;
 
 /** What lineage needs to know about the replication policy. */
 export interface PolicyRules {
@@ -123,7 +125,7 @@ export function describeCandidate(vmid: number, index: LineageIndex): LocalCandi
   const row = rows.get(vmid);
   const recorded = toCandidateFacts(row?.integrity ?? 'UNVERIFIED');
   // A link copy is subject to the trust rule of its source cluster, and the result is stored in its row's `integrity`.
-  const passesTrustRule = origin ? row?.integrity !== 'UNTRUSTED' : marked || isTrusted(trust, template);
+  const passesTrustRule = origin ? row?.integrity !== 'UNTRUSTED' : marked || passesTrust(trust, template);
   const isUnchanged = details === undefined || details.generation === row?.generation;
   return {
     ...profile,

@@ -1,7 +1,8 @@
 /**
  * Implements trust on first use: lineage claims found in a cluster's first scan are recorded (pinned) as
- * trusted, unless they are outside the cluster's trust rule. The cluster's `trusted_copies` setting replaces
- * this selection with the claims that an administrator accepted in `template-hub init`.
+ * trusted, unless they are outside the cluster's trust rule or, without a rule, a limited account can change them. The
+ * cluster's `trusted_copies` setting replaces this selection with the claims that an administrator accepted in
+ * `template-hub init`.
  */
 import { z } from 'zod';
 import { isTrusted } from '../../domain/trust.ts';
@@ -12,6 +13,8 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../observation.ts';
+import type { TrustSources } from '../trust/judgement.ts';
+import type { PermissionReader } from '../trust/permissions.ts';
 import { readClaim } from './claims.ts';
 import { hashClaim, type LineageClaim } from './rules.ts';
 
@@ -30,6 +33,8 @@ export interface ProofContext {
   store: Store;
   client: ProxmoxClient;
   logger: { warn(fields: object, message: string): void };
+  /** Without them, verdicts know no families and links, and every original counts as holding its name. */
+  trustSources?: TrustSources;
   signal?: AbortSignal;
 }
 
@@ -41,6 +46,7 @@ interface PinInput {
    * trusted.
    */
   hasSignatures: boolean;
+  readPermissions: PermissionReader;
 }
 
 /**
@@ -67,13 +73,14 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
   const eligible = input.hasSignatures ? [] : guests.filter((guest) => isTrusted(trust, guest));
   const before = stored ?? Object.fromEntries(eligible.map(({ vmid }) => [vmid, unreadPin]));
   const listed = new Set(guests.map(({ vmid }) => String(vmid)));
+  const unread = guests.filter(({ vmid }) => before[vmid] === unreadPin);
+  const found = await pinGuests(context, input, unread);
+  // A guest that stays unread is checked only in the first scan, so that a node that is off costs no requests.
+  const isCheckDue =
+    trust === undefined && found.some(([, pin]) => stored === undefined || pin !== unreadPin);
   const pins = Object.fromEntries([
     ...Object.entries(before).filter(([vmid, pin]) => pin !== unreadPin && (listed.has(vmid) || !complete)),
-    ...(await pinGuests(
-      context,
-      input,
-      guests.filter(({ vmid }) => before[vmid] === unreadPin),
-    )),
+    ...(isCheckDue ? await omitLimited(found, input) : found),
   ]);
   if (JSON.stringify(pins) === JSON.stringify(stored)) return pins;
   const vmids = guests
@@ -116,6 +123,20 @@ function savePins(
         },
       });
     return true;
+  });
+}
+
+/** Drops the pins of guests that a limited account can change. If that is unknown, the next scan checks again. */
+async function omitLimited(
+  pins: readonly [string, string][],
+  { observation, readPermissions }: PinInput,
+): Promise<[string, string][]> {
+  const { permissions } = await readPermissions();
+  const pools = new Map(observation.guests.map(({ vmid, pool }) => [String(vmid), pool]));
+  return pins.flatMap(([vmid, pin]): [string, string][] => {
+    const finding = permissions({ vmid: Number(vmid), pool: pools.get(vmid) });
+    if (typeof finding === 'string') return [[vmid, unreadPin]];
+    return finding.length === 0 ? [[vmid, pin]] : [];
   });
 }
 

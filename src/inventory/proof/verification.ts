@@ -15,6 +15,8 @@ import { followMoves, hasGeneration, type MoveContext, type ScanMoveContext } fr
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
+import { addVerdicts, readTrustRows } from '../trust/judgement.ts';
+import { createPermissionReader, type PermissionReader } from '../trust/permissions.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { backupProof, findOrigin, hasOwnIdentity, isKnownBackup, type GuestOrigin } from './clones.ts';
 import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
@@ -35,26 +37,35 @@ import {
 import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
 
 /**
- * Returns the observation with only proven markers and name notes, and with a `proof` for each template. Every
- * observation must pass through this function before it is recorded or used for a plan.
+ * Returns the observation with only proven markers and name notes, a `proof` for each template and, without a trust
+ * rule, a `verdict` for each original. Every observation must pass through this function before it is recorded or used for a plan.
  */
 export async function proveObservation(
   context: ProofContext,
   scanned: ClusterObservation,
+  readPermissions: PermissionReader = createPermissionReader(context),
 ): Promise<ClusterObservation> {
   if (!scanned.reachable) return scanned;
   const observation = await keepGenerations(context, scanned);
   const claims = listClaims(observation);
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
-  const pins = await updatePins(context, { observation, claims, hasSignatures });
+  const { trustSources: sources } = context;
+  const pins = await updatePins(context, { observation, claims, hasSignatures, readPermissions });
   const own = await readOwnTemplates(context.store, observation, loaded);
   const originals = await readLinkedOriginals(context.store.prisma, observation.clusterId);
   const origins = new Map<number, GuestOrigin | undefined>();
   for (const template of listPossibleClones(observation, { loaded, own }))
     origins.set(template.vmid, await findOrigin(context, template, observation));
   const proven = applyEvidence({ ...observation, originals }, { loaded, pins, own, origins });
-  return addHistories(context, proven, new Map(loaded.map(({ claim, row }) => [claim.vmid, row])));
+  const dated = await addHistories(
+    context,
+    proven,
+    new Map(loaded.map(({ claim, row }) => [claim.vmid, row])),
+  );
+  if (dated.trust) return dated;
+  const rows = await readTrustRows(context.store, dated.clusterId);
+  return addVerdicts(dated, { rows, built: own.built, sources, readPermissions });
 }
 
 /**
@@ -130,6 +141,19 @@ export async function previewProof(
     listPossibleClones(observation, evidence).map(({ vmid }) => [vmid, 'clone'] as const),
   );
   return applyEvidence(observation, { ...evidence, origins });
+}
+
+/** Adds the verdicts to the result of `previewProof`, unless the cluster has a trust rule. Writes nothing. */
+export async function previewVerdicts(
+  proven: ClusterObservation,
+  { readStore, readPermissions }: { readStore?: StoreReader; readPermissions: PermissionReader },
+): Promise<ClusterObservation> {
+  if (proven.trust) return proven;
+  const stored = await readStore?.(async (store) => ({
+    rows: await readTrustRows(store, proven.clusterId),
+    built: await readBuiltIds(store, proven),
+  }));
+  return addVerdicts(proven, { rows: [], built: new Set(), ...stored, readPermissions });
 }
 
 interface ClusterEvidence {

@@ -16,6 +16,7 @@ import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { toDeadlineColumns } from '../previous-images.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { toVerdictColumns } from '../trust/verdict.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
 import {
   findChangedColumns,
@@ -134,6 +135,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       ...toReplacedColumns(lineage, row, observation.at),
       ...toDriftColumns(template, scan),
       ...assessIntegrity(template.vmid, scan),
+      ...toVerdictColumns(lineage.role === 'original' && !origin ? template.verdict : undefined),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
     // What a node that was off brings along is no newer than what the first scan found on the other nodes.

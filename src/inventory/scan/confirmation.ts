@@ -93,7 +93,11 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
       ...toGuest({ ...row, template: row.template && finished.has(row.vmid) }),
       ...previous.get(row.vmid),
     }));
-    const withPools = templates.map((template) => ({ ...template, pool: previous.get(template.vmid)?.pool }));
+    const withPools = templates.map((template) => ({
+      ...template,
+      pool: previous.get(template.vmid)?.pool,
+      ...(!previous.has(template.vmid) && { isPoolUnknown: true }),
+    }));
     return { node, guests, templates: withPools, failure: templates.find(({ failure }) => failure)?.failure };
   } catch (error) {
     const failure = toScanFailure(error, signal);

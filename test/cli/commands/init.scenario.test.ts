@@ -55,6 +55,17 @@ describe('if a template is named like a replica', () => {
   });
 });
 
+test("`template-hub init` lists a tenant's template with the command that adopts it, and plans no copy", async () => {
+  const { scenario, init, folder } = await openCluster();
+  await scenario.control({ do: 'set-user', user: { id: 'tenant@pve' } });
+  await scenario.control({ do: 'set-acl', acl: { path: '/vms/9001', id: 'tenant@pve', role: 'PVEVMAdmin' } });
+  const { stdout } = await init(['--yes']);
+  expect(stdout).toMatch(
+    /9001 +scratch .*tenant@pve[^]*template adopt 9001 --cluster lab[^]*Plan: 1 replica/,
+  );
+  expect(readFileSync(join(folder, 'clusters.yaml'), 'utf8')).not.toContain('trust:');
+});
+
 describe('in a terminal', () => {
   test('`template-hub init` lets the user correct mistakes during the first-time setup', async () => {
     const { scenario, folder, clock, file, server } = await openCluster();
@@ -95,7 +106,7 @@ describe('in a terminal', () => {
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
       {
         id: 'lab',
-        trust: { pools: ['templates'] },
+        trust: { pools: ['templates'], vmidRanges: [{ first: 9001, last: 9001 }] },
         replication: { templates: { include: { names: ['debian-12'] } }, namePattern: '<name>' },
       },
     ]);

@@ -50,7 +50,7 @@ export function registerInit(command: Command, context: CliContext): void {
     .option('--storage <name>', 'storage to build on (default: where the nodes keep their guests)')
     .option('--package <name...>', 'packages to install in the templates, such as qemu-guest-agent')
     .option('--template <name...>', 'names or patterns of the templates to replicate (default: all)')
-    .option('--trusted-pool <pool...>', 'use only originals in these pools (default: any original)')
+    .option('--trusted-pool <pool...>', 'use only originals in these pools (default: permissions decide)')
     .option(
       '--vmid-range <first-last>',
       `VMIDs for replicas (default: ${defaultVmidRange.first}-${defaultVmidRange.last})`,

@@ -15,10 +15,11 @@ import { styled } from '../../output/text.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { promptChoice, promptList, type Goal, type Lookup, type SetupContext } from './prompts.ts';
 import { chooseStoragePolicy, type StoragePolicy } from './storage.ts';
+import { chooseTrustRule, type TrustEntry } from './trust.ts';
 
 /** The policy keys of an entry in the clusters file. */
 export interface PolicyEntry {
-  readonly trust?: { readonly pools: string[] };
+  readonly trust?: TrustEntry;
   readonly replication: Required<Pick<ReplicationPolicy, 'mode' | 'vmidRange'>> &
     StoragePolicy & {
       readonly templates?: { readonly include: { readonly names: string[] } };
@@ -53,11 +54,15 @@ function parseRange(text: string): VmidRange {
   throw new UsageError('--vmid-range must be an ascending range of VMIDs from 100, such as 90000-99999');
 }
 
-/** Collects the templates, trusted pools, VMID range and storage settings. */
+/**
+ * Collects the templates, trust rule, VMID range and storage settings.
+ *
+ * @param options.judged - The observation after `previewVerdicts`.
+ */
 export async function choosePolicy(
   context: SetupContext,
   observation: ClusterObservation,
-  { goals, lookup }: { goals: ReadonlySet<Goal>; lookup: Lookup },
+  { goals, lookup, judged }: { goals: ReadonlySet<Goal>; lookup: Lookup; judged: ClusterObservation },
 ): Promise<PolicyEntry> {
   const { options } = context;
   const { sources } = buildClusterModel({ ...withoutFamilies, observation, rows: [], running: [] });
@@ -67,12 +72,13 @@ export async function choosePolicy(
     options.template ?? (goals.has('templates') ? await promptTemplates(context, originals) : []);
   const names = chosen && goals.has('images') ? [...chosen, builtTemplates] : chosen;
   const usesOriginals = goals.has('templates') || goals.has('classes');
-  const pools = options.trustedPool ?? (await promptPools(context, usesOriginals ? originals : []));
+  const { clusterId, templates } = judged;
+  const trust = await chooseTrustRule(context, templates, { clusterId, isAsked: usesOriginals });
   const vmidRange = options.vmidRange === undefined ? defaultVmidRange : parseRange(options.vmidRange);
   const selected = originals.filter(({ name }) => !names || matchesAnyGlob(names, name));
   const storagePolicy = await chooseStoragePolicy(context, observation, selected);
   return {
-    trust: pools.length > 0 ? { pools } : undefined,
+    trust,
     replication: {
       mode: names ? (names.length > 0 ? 'SELECTED' : 'ON_DEMAND') : 'ALL_NODES',
       templates: names?.length ? { include: { names } } : undefined,
@@ -103,14 +109,6 @@ async function promptTemplates(
     groups.map(([name, group]) => [name, `${name} (${group.map(describe).join('; ')})`]),
   );
   return promptList(context, { message: 'Templates to copy', labels, required: true });
-}
-
-function promptPools(context: SetupContext, originals: readonly ObservedTemplate[]): Promise<string[]> {
-  const labels = new Map<string, string>();
-  for (const [pool, group] of Map.groupBy(originals, (template) => template.pool))
-    if (pool !== undefined) labels.set(pool, `${pool} (${pluralize(group.length, 'template')})`);
-  const message = 'Trust only templates in these pools (select none to trust all)';
-  return promptList(context, { message, labels, required: false });
 }
 
 /**
@@ -159,7 +157,8 @@ export function listPlanWarnings(
   const messages = new Set([...plan.warnings, ...plan.notes]);
   if (plan.blocker) messages.add(`Cannot estimate how much data will be copied: ${plan.blocker.message}`);
   for (const { status, reason, warnings = [] } of plan.placements) {
-    if (reason && (status === 'BLOCKED' || reason.code === 'SOURCE_UNTRUSTED'))
+    // Without a rule, `chooseTrustRule` has listed the untrusted templates.
+    if (reason && (status === 'BLOCKED' || (trust && reason.code === 'SOURCE_UNTRUSTED')))
       messages.add(`Not in the plan: ${reason.message}`);
     for (const { message } of warnings) messages.add(message);
   }
@@ -170,10 +169,6 @@ export function listPlanWarnings(
   if (free < plan.steps.length)
     messages.add(
       `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Pass a wider --vmid-range.`,
-    );
-  if (!trust && plan.steps.length > 0)
-    messages.add(
-      'No trusted pools are set, so templates created by any Proxmox user can be replicated. See docs/guides/trusted-templates.md.',
     );
   return [...messages];
 }

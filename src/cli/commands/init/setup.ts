@@ -17,8 +17,9 @@ import { familySchema, type FamilySpec } from '../../../features/families/index.
 import { validatePolicy, type ReplicationPolicy } from '../../../features/placements/index.ts';
 import { listOverrideWarnings } from '../../../features/replication/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import { previewProof, type StoreReader } from '../../../inventory/proof/verification.ts';
+import { previewProof, previewVerdicts, type StoreReader } from '../../../inventory/proof/verification.ts';
 import { countGuests } from '../../../inventory/storage-sizes.ts';
+import { createPermissionReader } from '../../../inventory/trust/permissions.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
@@ -235,7 +236,10 @@ async function reviewPolicy(
   input: PolicyInput,
 ): Promise<Choices> {
   const { connection, scan, families, readStore, stored } = input;
-  const entry = await choosePolicy(context, scan, input);
+  const sources = { readStore, readPermissions: createPermissionReader({ client, signal: context.signal }) };
+  const proven = await previewProof(scan, { readStore });
+  const judged = await abortable(previewVerdicts(proven, sources), context.signal);
+  const entry = await choosePolicy(context, scan, { ...input, judged });
   const cluster = toClusterConfig(context, { ...connection, ...entry });
   const { images, exclude } = await checkFamilies(context, client, {
     families,
@@ -245,8 +249,9 @@ async function reviewPolicy(
   });
   const chosen = { ...entry.replication, ...(exclude.length > 0 && { nodes: { exclude } }) };
   const policy = stored ?? validatePolicy(chosen);
-  const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
-  const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
+  const trustedCopies = await chooseTrustedCopies(context, scan, proven);
+  const accepted = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
+  const observation = await previewVerdicts(accepted, sources);
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
   const sideEffects = await abortable(checkSideEffects(client, plan, policy), context.signal);
   writeBlocks(context, describePlanSize({ plan, images }, observation));

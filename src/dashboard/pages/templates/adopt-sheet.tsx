@@ -14,6 +14,7 @@ export function findAdoptionCause(row: LineageRow) {
   const { state, integrity } = row;
   if (state === 'MISSING') return undefined;
   if (integrity === 'UNVERIFIED' || integrity === 'MODIFIED') return integrity;
+  if (integrity === 'UNTRUSTED' && getTemplateRole(row) === 'original') return integrity;
   return state === 'ORPHANED' && getTemplateRole(row) === 'replica' ? state : undefined;
 }
 
@@ -28,6 +29,8 @@ const startLabels = { '': 'Adopt', original: 'Adopt as original', copy: 'Adopt a
 const hints = {
   UNVERIFIED:
     'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
+  UNTRUSTED:
+    'Adopt this template only if you trust its contents. It is then used and copied, and so are its rebuilds and later versions if it is in a pool. If the cluster has a trust rule, change that rule instead.',
   MODIFIED:
     'The settings of this copy were edited by hand. If you accept the edits, it is used in place of its original again.',
   ORPHANED: 'The original of this replica was deleted.',

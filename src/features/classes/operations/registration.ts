@@ -14,6 +14,7 @@ import { saveLostBase } from '../../../inventory/lost-bases.ts';
 import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
+import { toVerdictColumns } from '../../../inventory/trust/verdict.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -360,6 +361,8 @@ async function recordRegistration(
   const data = {
     ...lineage,
     ...location,
+    ...toVerdictColumns(undefined),
+    ...(existingRow?.integrity === 'UNTRUSTED' && { integrity: 'VERIFIED' as const, integrityDetail: null }),
     name,
     assignedName: confirmed ? null : undefined,
     state: confirmed && !hasSameSource ? ('PRESENT' as const) : undefined,

@@ -191,7 +191,8 @@ export function rejectConflictingMarker(marker: Marker | undefined, { vmid, sour
 
 /**
  * Rejects a template that is not known to be VERIFIED. Class bases are exempt from the trust rule and from
- * drift detection, so registering such a template would clear its problem.
+ * drift detection, so registering such a template would clear its problem. Without a trust rule, that is meant for an
+ * untrusted original: an administrator has named its VMID.
  *
  * @throws {ClassError} `SOURCE_NOT_USABLE`
  */
@@ -210,6 +211,8 @@ export function rejectUnverified(
     throw toError('No scan has verified it yet. Scan the cluster').suggest('template-hub scan');
   }
   if (row.integrity === 'VERIFIED') return;
-  const remedy = row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : 'Repair or adopt it';
+  const isUntrusted = row.integrity === 'UNTRUSTED';
+  if (isUntrusted && trustRule === undefined && getTemplateRole(row) === 'original') return;
+  const remedy = isUntrusted && trustRule ? 'Move it to a trusted pool' : 'Repair or adopt it';
   throw toError(`${row.integrityDetail}. ${remedy}`).suggest(`template-hub template show ${vmid}`);
 }

@@ -1,6 +1,7 @@
 import type { Prisma } from '../../../../prisma/types.ts';
 import { countByAddress } from '../../../domain/unmatched-records.ts';
 import { isImportedVmidReused } from '../../../inventory/lineage/legacy.ts';
+import { isAdoptable, toAcceptedColumns, type VerdictColumns } from '../../../inventory/trust/verdict.ts';
 import type { ImportNotes } from '../report.ts';
 import type { StoredContent } from '../stored-content.ts';
 import { connectTemplates, listReplacedClusters, type ConnectedTemplate } from './connection.ts';
@@ -171,17 +172,18 @@ function mergeMachines(
 
 /** Fields that an import can add to a row created by a scan. */
 export type TemplateUpdate = Partial<
-  Pick<
-    TemplateDraft,
-    | 'isReplica'
-    | 'sourceVmid'
-    | 'sourceNode'
-    | 'isClassTemplate'
-    | 'isBaseCopy'
-    | 'classId'
-    | 'clusterId'
-    | 'clusterIp'
-  >
+  VerdictColumns &
+    Pick<
+      TemplateDraft,
+      | 'isReplica'
+      | 'sourceVmid'
+      | 'sourceNode'
+      | 'isClassTemplate'
+      | 'isBaseCopy'
+      | 'classId'
+      | 'clusterId'
+      | 'clusterIp'
+    >
 >;
 
 /** Classifies each imported template as new, unchanged or updated. */
@@ -267,15 +269,17 @@ function assignId(draft: TemplateDraft, allocator: IdAllocator, notes: ImportNot
 }
 
 /**
- * Returns the lineage, class and cluster fields that the import adds to a stored template, or undefined if
+ * Returns the lineage, class, cluster and trust fields that the import adds to a stored template, or undefined if
  * there is nothing to add.
  */
 function computeUpdate(row: ConnectedTemplate, draft: TemplateDraft): TemplateUpdate | undefined {
   const addsLineage = !row.imported && !row.isReplica && row.sourceVmid === null && draft.isReplica;
   const addsClass = !row.imported && !row.isClassTemplate && draft.isClassTemplate;
   const addsCluster = row.isMoved === true;
-  if (!addsLineage && !addsClass && !addsCluster) return undefined;
+  const addsTrust = isAdoptable(row) && row.name === draft.name && !draft.isReplica && !draft.isClassTemplate;
+  if (!addsLineage && !addsClass && !addsCluster && !addsTrust) return undefined;
   return {
+    ...(addsTrust && toAcceptedColumns(row)),
     ...(addsLineage && { isReplica: true, sourceVmid: draft.sourceVmid, sourceNode: draft.sourceNode }),
     ...(addsClass && { isClassTemplate: true, classId: draft.classId }),
     ...(addsClass && draft.isBaseCopy && { isBaseCopy: true, sourceVmid: draft.sourceVmid }),

@@ -6,6 +6,7 @@ import { parseProfile, readProfile } from '../../../inventory/lineage/profile.ts
 import { isPublished } from '../../../inventory/lineage/publication.ts';
 import type { LineageClaim } from '../../../inventory/proof/rules.ts';
 import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
+import { isAdoptable, toAcceptedColumns } from '../../../inventory/trust/verdict.ts';
 import { JobError } from '../../../jobs/index.ts';
 import { isOwnTag } from '../../placements/index.ts';
 import type { AdoptionRequest } from '../types.ts';
@@ -15,6 +16,8 @@ interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 
   claim: LineageClaim;
   /** All template rows of the cluster, including those of missing templates. */
   rows: readonly TemplateRow[];
+  /** Whether verdicts decide what is trusted, because the cluster has no trust rule. */
+  usesVerdicts?: boolean;
   /** A unique token for a new replica marker. */
   token: string;
   now: Date;
@@ -33,6 +36,13 @@ const verified = { integrity: 'VERIFIED', integrityCode: null, integrityDetail: 
 
 /** Decides how to adopt a template. @throws {JobError} `ADOPTION_NOT_POSSIBLE` or `CONFIRMATION_NEEDED` */
 export function planAdoption(input: AdoptionInput): Adoption {
+  const adoption = chooseAdoption(input);
+  const isOriginal = getTemplateRole({ ...input.row, ...adoption.columns }) === 'original';
+  if (!input.usesVerdicts || !isOriginal) return adoption;
+  return { ...adoption, columns: { ...adoption.columns, ...toAcceptedColumns(input.row) } };
+}
+
+function chooseAdoption(input: AdoptionInput): Adoption {
   const { row, asOriginal, asCopy } = input;
   const { integrity, integrityDetail } = row;
   if (asOriginal && asCopy) rejectAdoption(row, 'Adopt it either as an original or as a copy.');
@@ -45,9 +55,9 @@ export function planAdoption(input: AdoptionInput): Adoption {
       'asCopy',
     );
   if (asOriginal && isRegisteredBase(input)) return { columns: releasedBaseColumns, marker: marker && null };
-  if (integrity === 'UNTRUSTED')
-    rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
+  if (integrity === 'UNTRUSTED') return adoptUntrusted(input);
   if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
+  if (integrity === 'VERIFIED' && isAdoptable(row) && !asCopy) return { columns: {} };
   if (integrity === 'UNVERIFIED' && isClassContent && marker?.kind === 'class-base') {
     const lineage = { sourceVmid: marker.source, sourceGeneration: marker.generation };
     return {
@@ -72,6 +82,20 @@ export function planAdoption(input: AdoptionInput): Adoption {
     'The template is neither unverified nor modified, so there is nothing to accept. To replace a deleted original, adopt the template as an original.',
     'asOriginal',
   );
+}
+
+/** An administrator's decision replaces a verdict, but not a trust rule. */
+function adoptUntrusted(input: AdoptionInput): Adoption {
+  const { row, asOriginal, asCopy, usesVerdicts } = input;
+  const { integrityDetail } = row;
+  if (!usesVerdicts)
+    rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
+  if (getTemplateRole(row) === 'original') {
+    if (asCopy) rejectAdoption(row, 'It is an original, and does not claim to be a copy.', 'asCopy');
+    return { columns: verified };
+  }
+  if (asOriginal && row.state === 'ORPHANED') return replaceOriginal(input);
+  return rejectAdoption(row, `${integrityDetail}. A copy is trusted once its original is.`);
 }
 
 /** Returns whether a template is or was a class base that was registered or imported, rather than cloned. */

@@ -27,7 +27,7 @@ defineMutation('adoptTemplate', {
   authScopes: { admin: true },
   args: inputArgument(AdoptInput, 'The template to adopt.'),
   description:
-    'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
+    'Trusts an untrusted original in a cluster without a trust rule, accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
   run: async ({ input }, context) =>
     requireService(context, 'replicator').adoptTemplate({
       asOriginal: false,

@@ -123,6 +123,22 @@ describe('a template whose conversion has just ended', () => {
     },
   );
 
+  it('is registered without a trust rule, although a limited account can change it', async () => {
+    await open();
+    const { id } = await createClass();
+    await makeBase();
+    const { simulator } = environment;
+    await simulator.control({ do: 'set-user', user: { id: 'portal@pve' } });
+    const acl = { path: `/vms/${base.vmid}`, id: 'portal@pve', role: 'PVEVMAdmin' };
+    await simulator.control({ do: 'set-acl', acl });
+    await sleep(2 * broadcastInterval);
+    await scan();
+    expect(await findRow(base.vmid)).toMatchObject({ integrity: 'UNTRUSTED' });
+    expect(await register(id)).toMatchObject({ classId: id, integrity: 'VERIFIED' });
+    await scan();
+    expect(await findRow(base.vmid)).toMatchObject({ classId: id, integrity: 'VERIFIED' });
+  });
+
   it('is refused outside the trust rule', async () => {
     await open();
     const { id } = await createClass();

@@ -1,0 +1,153 @@
+/** Reports the originals that a cluster without a trust rule does not trust, or cannot judge yet. */
+import { createProblem, type Problem } from '../../domain/problem.ts';
+import { createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
+import { getProxmoxName } from '../../inventory/assigned-name.ts';
+import { readLostName } from '../../inventory/lineage/adoption.ts';
+import { readProfile, toCandidateFacts } from '../../inventory/lineage/profile.ts';
+import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import {
+  adoptableStates,
+  obstacleReasons,
+  readVerdict,
+  type Obstacle,
+} from '../../inventory/trust/verdict.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
+import type { Database } from '../../store/database.ts';
+import { loadFamilyLookup } from '../families/index.ts';
+import { createScanRemedy } from './causes.ts';
+import { formatGuest, type ProblemSource } from './problem.ts';
+import { createRenameStep } from './template-remedies.ts';
+
+const subject = 'templates';
+
+export const readUntrustedOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+  const rows = await prisma.template.findMany({
+    where: {
+      clusterId: { in: clusterIds },
+      state: { not: 'MISSING' },
+      trustVerdict: { in: [...adoptableStates] },
+    },
+    orderBy: { vmid: 'asc' },
+  });
+  const problems: Problem[] = [];
+  for (const [clusterId, originals] of Map.groupBy(rows, (row) => row.clusterId ?? '')) {
+    const { refused = [], others = [] } = Object.groupBy(originals, ({ integrity }) =>
+      integrity === 'UNTRUSTED' ? 'refused' : 'others',
+    );
+    problems.push(...describeUnjudged(clusterId, others));
+    if (refused.length === 0) continue;
+    const hasTrustedName = await loadNameCheck(prisma, clusterId);
+    problems.push(...refused.map((row) => describeRefused(row, hasTrustedName(row))));
+  }
+  return problems;
+};
+
+async function loadNameCheck(prisma: Database, clusterId: string) {
+  const rows = await prisma.template.findMany({
+    where: { clusterId, state: { notIn: ['MISSING', 'PREVIOUS'] } },
+  });
+  return createNameCheck(rows, await loadFamilyLookup(prisma, clusterId));
+}
+
+/**
+ * Returns a function that tells whether an untrusted original has the name or family of a trusted template, or has
+ * replaced one under its VMID. It is then either an impostor or a rebuild that nobody gets.
+ */
+function createNameCheck(rows: readonly TemplateRow[], findFamily: FamilyLookup) {
+  const trusted = rows.filter((row) => !row.isClassTemplate && toCandidateFacts(row.integrity).isTrusted);
+  const names = new Set(
+    trusted.flatMap((row) => [
+      row.name,
+      getProxmoxName(row),
+      ...(row.isReplica && row.state === 'ORPHANED' ? [readLostName(row)] : []),
+    ]),
+  );
+  const families = new Set(
+    trusted.flatMap((row) => (row.isReplica ? [] : (findFamily(readProfile(row))?.family ?? []))),
+  );
+  return (row: TemplateRow): boolean => {
+    const family = findFamily(readProfile(row))?.family;
+    const hasReplaced = readVerdict(row)?.predecessors?.some(({ name }) => name === row.name) ?? false;
+    return names.has(row.name) || hasReplaced || (family !== undefined && families.has(family));
+  };
+}
+
+function describeRefused(row: TemplateRow, hasTrustedName: boolean): Problem {
+  const obstacle = readVerdict(row)?.obstacle;
+  const guest = formatGuest(row);
+  const common = {
+    kind: 'UNVERIFIED',
+    code: 'UNTRUSTED',
+    subject,
+    message: `${guest} is not used or copied. ${row.integrityDetail}`,
+  } as const;
+  if (obstacle)
+    return createProblem(row, {
+      ...common,
+      title: 'Template waits for a permission check',
+      summary: `${guest} is not used yet. Template Hub cannot tell who may change it, because ${obstacleReasons[obstacle]}`,
+      remedies: [suggestForObstacle(row.clusterId ?? '', obstacle), suggestAdoption(row)],
+    });
+  const reason = 'an account that is limited to some guests could change it';
+  if (!hasTrustedName)
+    return createProblem(row, {
+      ...common,
+      severity: 'INFO',
+      title: 'Template untrusted',
+      summary: `${guest} is not used or copied, because ${reason}`,
+      remedies: [createRemedy('If it is meant for its owner alone, leave it as it is'), suggestAdoption(row)],
+    });
+  return createProblem(row, {
+    ...common,
+    title: 'Untrusted template has a trusted name',
+    summary: `${guest} has the name or family of a trusted template, but is not used, because ${reason}`,
+    // The first remedy is run without knowledge of the disk's content.
+    remedies: [
+      createRemedy('Find out who made it and what it holds'),
+      suggestAdoption(row),
+      createRemedy(
+        'If it is unrelated, give it a name of its own',
+        createRenameStep({ ...row, name: 'own' }),
+      ),
+    ],
+  });
+}
+
+function suggestAdoption({ clusterId, vmid, pool }: TemplateRow): Remedy {
+  const rebuilds = pool === null ? '' : `, and so are its rebuilds and later versions in pool ${pool}`;
+  return {
+    label: 'If you trust its content, adopt it',
+    caution: `Template ${vmid} is then used and copied under its name${rebuilds}`,
+    steps: [mutationStep('adoptTemplate', { clusterId: clusterId ?? '', vmid })],
+  };
+}
+
+/** Reports the templates that lack a verdict, although that is not what keeps any of them out of service. */
+function describeUnjudged(clusterId: string, rows: readonly TemplateRow[]): Problem[] {
+  const unjudged = rows.filter((row) => readVerdict(row)?.obstacle);
+  const obstacle = unjudged[0] && readVerdict(unjudged[0])?.obstacle;
+  if (obstacle === undefined) return [];
+  const summary = `Template Hub cannot tell who may change new templates, because ${obstacleReasons[obstacle]}. Meanwhile, none takes a name that is in use`;
+  const problem = createProblem(
+    { clusterId },
+    {
+      kind: 'UNVERIFIED',
+      code: 'PERMISSIONS_UNREADABLE',
+      severity: 'INFO',
+      subject,
+      title: 'Template permissions unreadable',
+      summary,
+      message: `${summary}. Not checked yet: ${unjudged.map(({ vmid }) => vmid).join(', ')}`,
+      remedies: [suggestForObstacle(clusterId, obstacle)],
+    },
+  );
+  return [problem];
+}
+
+function suggestForObstacle(clusterId: string, obstacle: Obstacle): Remedy {
+  if (obstacle === 'unavailable') return createScanRemedy(clusterId);
+  const grant =
+    obstacle === 'forbidden' ? `${requiredTo.readCluster} on /access` : `${requiredTo.readPools} on /pool`;
+  return createRemedy(`Grant Template Hub's account ${grant} and below, as the standard role on / does`);
+}

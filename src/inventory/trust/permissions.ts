@@ -1,0 +1,54 @@
+/** Reads from Proxmox which limited accounts can change a guest. */
+import { getAccountUser } from '../../domain/account.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { getPermissions } from '../../proxmox/endpoints/access.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { readGuestAccess } from '../../proxmox/guest-access.ts';
+import type { Permissions } from './rules.ts';
+import type { Obstacle } from './verdict.ts';
+
+interface PermissionContext {
+  readonly client: ProxmoxClient;
+  readonly trustSources?: { readonly linkAccounts: readonly string[] };
+  readonly signal?: AbortSignal;
+}
+
+interface PermissionReading {
+  readonly permissions: Permissions;
+  /** Set if the permissions are unknown for every guest. */
+  readonly failure?: Obstacle;
+}
+
+export type PermissionReader = () => Promise<PermissionReading>;
+
+/** Returns a function that reads the permissions when it is first called. That costs up to four requests. */
+export function createPermissionReader(context: PermissionContext): PermissionReader {
+  let reading: Promise<PermissionReading> | undefined;
+  return () => (reading ??= readPermissions(context));
+}
+
+async function readPermissions({
+  client,
+  trustSources,
+  signal,
+}: PermissionContext): Promise<PermissionReading> {
+  const held = await ignoreProxmoxError(getPermissions(client, { signal }));
+  const access = await readGuestAccess(client, held, signal);
+  if (typeof access === 'string') return { permissions: () => access, failure: access };
+  const { account = 'root@pam' } = client;
+  // The user of one of our tokens counts as us, but that user's other separated tokens do not.
+  const own = new Set(
+    [account, ...(trustSources?.linkAccounts ?? [])].flatMap((id) => [id, getAccountUser(id)]),
+  );
+  const listOthers: typeof access.listLimitedAccounts = (guest) =>
+    access.listLimitedAccounts(guest).filter((id) => !own.has(id));
+  // Proxmox lists the members of a hidden pool as being in no pool.
+  const hidesTenants = access
+    .listHiddenPools(account, held ?? {})
+    .some((pool) => listOthers({ pool }).length > 0);
+  const permissions: Permissions = (guest) => {
+    const accounts = listOthers(guest);
+    return accounts.length === 0 && guest.pool === undefined && hidesTenants ? 'pool-hidden' : accounts;
+  };
+  return { permissions };
+}

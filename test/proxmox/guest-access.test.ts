@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { AclEntry, Permissions } from '../../src/proxmox/endpoints/access.ts';
+import { createGuestAccess } from '../../src/proxmox/guest-access.ts';
+
+const roles = [
+  { id: 'Admin', privileges: ['VM.Audit', 'VM.Allocate'] },
+  { id: 'Clone', privileges: ['VM.Audit', 'VM.Clone'] },
+];
+const users = [
+  { id: 'ann@pve', groups: ['staff'], separatedTokens: ['ann@pve!ci'] },
+  { id: 'root@pam', groups: [], separatedTokens: ['root@pam!ci'] },
+];
+
+/** Parses comma-separated entries of the form `path id role`. A fourth word turns propagation off. */
+function toAccess(acl: string) {
+  const entries = acl.split(', ').map((line): AclEntry => {
+    const [path = '', id = '', role = '', only] = line.split(' ');
+    const account = id.includes('!') ? 'token' : 'user';
+    return { path, id, role, type: id.includes('@') ? account : 'group', propagate: !only };
+  });
+  return createGuestAccess({ entries, roles, users });
+}
+
+test.each([
+  ['/pool/lab/a ann@pve Admin', ['ann@pve']],
+  ['/vms/100 ann@pve Admin only', ['ann@pve']],
+  ['/pool/lab/a staff Admin', ['ann@pve']],
+  ['/pool/lab ann@pve Admin', ['ann@pve']],
+  ['/pool/lab ann@pve Admin only', []],
+  ['/pool/lab/a ann@pve Clone', []],
+  ['/pool/other ann@pve Admin', []],
+  ['/pool/lab ann@pve Admin, /pool/lab/a ann@pve Clone', []],
+  ['/pool/lab/a staff Admin, /pool/lab/a ann@pve Clone', []],
+  ['/pool/lab/a ann@pve Admin, /vms/100 ann@pve NoAccess', []],
+  ['/vms/100 ann@pve Admin, /pool/lab/a ann@pve NoAccess', []],
+  ['/pool/lab/a ann@pve Admin, /vms staff Admin', []],
+  ['/pool/lab/a ann@pve Admin, / ann@pve Admin', []],
+  ['/pool/lab/a ann@pve Admin, /vms ann@pve Admin only', ['ann@pve']],
+  ['/ ann@pve Admin, /vms ann@pve Clone', ['ann@pve']],
+  ['/ ann@pve Admin, /pool/lab/a ann@pve!ci Admin', ['ann@pve!ci']],
+  ['/pool/lab/a ann@pve!ci Admin', []],
+  ['/pool/lab/a ann@pve Admin, / ann@pve!ci Admin', ['ann@pve', 'ann@pve!ci']],
+  ['/pool/lab/a root@pam!ci Admin', ['root@pam!ci']],
+  ['/pool/lab/a root@pam!unseparated Admin, /pool/lab/a root@pam Admin', []],
+])('with the ACL "%s", the limited accounts of a guest in a nested pool are %j', (acl, accounts) => {
+  expect(toAccess(acl).listLimitedAccounts({ vmid: 100, pool: 'lab/a' })).toEqual(accounts);
+});
+
+const audit = { 'Pool.Audit': true };
+
+test.each<[string, Permissions, string[]]>([
+  ['/ ann@pve Clone, /pool/a staff Clone', { '/pool': audit, '/pool/a': audit }, []],
+  ['/ ann@pve Clone, /pool/a staff Clone', { '/pool': audit }, ['a', 'a/*']],
+  ['/ ann@pve Clone, /pool/a ann@pve NoAccess', { '/pool': audit }, []],
+  ['/vms ann@pve Clone', {}, ['*']],
+])('with the ACL "%s" and the permissions %j, the hidden pools are %j', (acl, held, pools) => {
+  expect(toAccess(acl).listHiddenPools('ann@pve', held)).toEqual(pools);
+});
