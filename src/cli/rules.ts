@@ -4,6 +4,7 @@ import { replicationPolicySchema, type ReplicationPolicy } from '../features/pla
 import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import { maxYamlBytes } from '../lib/input-limits.ts';
+import { decodeUtf8 } from '../lib/utf8.ts';
 import { parseYaml, YamlLimitError } from '../lib/yaml.ts';
 import { CommandFailed, UsageError } from './errors.ts';
 import { readInputBytes, type InputContext } from './input-file.ts';
@@ -49,13 +50,13 @@ export async function readRulesFile(
   syntaxCode: string,
   context: InputContext,
 ): Promise<unknown> {
+  const subject = file === '-' ? 'The input' : file;
   let contents: string;
   try {
-    contents = new TextDecoder().decode(await readInputBytes(file, context, maxYamlBytes));
+    contents = decodeUtf8(await readInputBytes(file, context, maxYamlBytes), subject);
   } catch (error) {
     throw new CommandFailed('FILE_UNREADABLE', describeError(error), { cause: error });
   }
-  const subject = file === '-' ? 'The input' : file;
   const rules = parseRules(contents, subject, syntaxCode);
   if (rules !== null) return rules;
   throw new CommandFailed(syntaxCode, `${subject} is empty or has only comments. Nothing was changed.`);

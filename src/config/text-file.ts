@@ -1,12 +1,13 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
+import { decodeUtf8 } from '../lib/utf8.ts';
 
 export const defaultMaxBytes = 10_000_000;
 
-/** Reads a user-specified UTF-8 file and strips any byte order mark. Throws like `readFileBytes`. */
+/** Reads a user-specified UTF-8 file. Throws like `readFileBytes` and `decodeUtf8`. */
 export function readTextFile(file: string, limit?: number): string {
-  return new TextDecoder().decode(readFileBytes(file, limit));
+  return decodeUtf8(readFileBytes(file, limit), file);
 }
 
 /**
@@ -40,7 +41,7 @@ export function checkFile(stats: Stats, { file, limit }: { file: string; limit: 
 
 /** Describes a file system error. The path could be a misplaced password, so it is omitted unless access was denied. */
 export function describeFileError(error: unknown): string {
-  // The messages of `checkFile` start with "<path> is".
+  // The messages of `checkFile` and `decodeUtf8` start with "<path> is".
   if (error instanceof HubError) return error.message.replace(/^.* is /s, 'the file is ');
   if (isAccessDenied(error) || !(error instanceof Error && 'code' in error)) return describeError(error);
   const code = String(error.code);

@@ -11,6 +11,7 @@ import {
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { copyOwnership, privateFileMode } from './file-permissions.ts';
 import { HubError } from './hub-error.ts';
+import { decodeUtf8 } from './utf8.ts';
 
 /** Encrypts stored secrets with AES-256-GCM and a random nonce per secret. */
 export interface Vault {
@@ -201,7 +202,7 @@ function generateKey(): string {
 
 function readLines(file: string): string[] {
   try {
-    return readFileSync(file, 'utf8').split(/\s+/).filter(Boolean);
+    return decodeUtf8(readFileSync(file), file).split(/\s+/).filter(Boolean);
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return [];
     throw error;

@@ -19,8 +19,8 @@ async function toFile(text: string): Promise<string> {
 test('reads public keys from text and from a file', async () => {
   const keys = [`${ed25519} a@b`, `no-pty ${ecdsa}`];
   const text = `# Staff\r\n${keys.join('\r\n\r\n')}\r\n`;
-  expect(await readSshKeys(text)).toBe(keys.join('\n'));
-  expect(await readSshKeys(await toFile(text))).toBe(keys.join('\n'));
+  expect(readSshKeys(text)).toBe(keys.join('\n'));
+  expect(readSshKeys(await toFile(text))).toBe(keys.join('\n'));
 });
 
 test.each([
@@ -33,8 +33,13 @@ test.each([
   '',
 ])('refuses %j without repeating it', async (text) => {
   for (const value of [text, await toFile(text)]) {
-    const error: unknown = await readSshKeys(value).catch((caught: unknown) => caught);
-    expect(error).toBeInstanceOf(UsageError);
-    expect(String(error)).not.toContain('hunter2');
+    expect(() => readSshKeys(value)).toThrow(UsageError);
+    expect(() => readSshKeys(value)).not.toThrow('hunter2');
   }
+});
+
+test("names the format of PuTTY's public keys, and how to convert it", async () => {
+  const text = `---- BEGIN SSH2 PUBLIC KEY ----\r\n${ed25519.slice(12)}\r\n---- END SSH2 PUBLIC KEY ----\r\n`;
+  for (const value of [text, await toFile(text)])
+    expect(() => readSshKeys(value)).toThrow(/PuTTY.*ssh-keygen -i/);
 });

@@ -114,7 +114,10 @@ export function findFatalSettings(source: ImageSource): { path: (string | number
     return message === undefined ? [] : [{ path: ['cloudConfig', ...path], message }];
   });
   if (!arePublicKeys([source.options.sshkeys ?? []].flat().join('\n')))
-    issues.push({ path: ['options', 'sshkeys'], message: 'must be complete public keys, one per line' });
+    issues.push({
+      path: ['options', 'sshkeys'],
+      message: 'must be complete public keys in OpenSSH format, one per line',
+    });
   if (source.options.kvm === false && /(^|,)(cputype=)?host(,|$)/.test(source.options.cpu ?? ''))
     issues.push({
       path: ['options', 'cpu'],

@@ -202,7 +202,7 @@ async function defineFamily(api: ApiClient, name: string, options: AddOptions, s
 
 async function addFamily(name: string, options: AddOptions, context: CliContext): Promise<void> {
   const { sshKey = [], wait } = options;
-  const sshKeys = (await Promise.all(sshKey.map(readSshKeys))).join('\n');
+  const sshKeys = sshKey.map(readSshKeys).join('\n');
   const runs = await withApi(options, { ...context, runsJobs: wait, needsClusters: true }, async (api) => {
     await requestSave(api, await defineFamily(api, name, options, sshKeys));
     if (!options.json) writeBlocks(context, [`Saved family ${name}.`]);

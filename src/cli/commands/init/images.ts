@@ -162,7 +162,7 @@ async function chooseLogin(
 
 async function promptSshKeys(context: SetupContext): Promise<string> {
   const provided = context.options.sshKey;
-  if (provided) return (await Promise.all(provided.map(readSshKeys))).join('\n');
+  if (provided) return provided.map(readSshKeys).join('\n');
   const text = await promptText(context, {
     message: 'Public SSH key of that user, or its file (empty: set it on each clone)',
     option: '--ssh-key',
@@ -171,7 +171,7 @@ async function promptSshKeys(context: SetupContext): Promise<string> {
     schema: z.string().trim(),
   });
   try {
-    return text && (await readSshKeys(text));
+    return text && readSshKeys(text);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     printWarnings(context, [error.message]);

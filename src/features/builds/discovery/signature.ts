@@ -2,6 +2,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import type { Key, MaybeStream } from 'openpgp';
 import { describeError } from '../../../lib/hub-error.ts';
+import { decodeUtf8 } from '../../../lib/utf8.ts';
 import type { TextFile } from './checksums.ts';
 import { maxFileBytes } from './download.ts';
 import { DiscoveryError, isNotFound } from './errors.ts';
@@ -141,7 +142,8 @@ function summarize(error: unknown): string {
 async function readKeyFile(path: string): Promise<Uint8Array> {
   const stats = await stat(path);
   if (!stats.isFile() || stats.size > maxFileBytes) throw new Error('it is not a small regular file');
-  return readFile(path);
+  const bytes = await readFile(path);
+  return isBinary(bytes) ? bytes : Buffer.from(decodeUtf8(bytes, 'it'));
 }
 
 /** Skips keys that cannot be read, such as the post-quantum keys that publishers add to their key files. */
@@ -183,10 +185,13 @@ async function readKeys(bytes: MaybeStream<Uint8Array>): Promise<Key[]> {
   });
 }
 
-/** Every OpenPGP packet starts with a byte whose highest bit is set (RFC 9580, section 4.2). */
+/**
+ * Every OpenPGP packet starts with a byte whose highest bit is set (RFC 9580, section 4.2). So does a text with a
+ * byte order mark.
+ */
 function isBinary([first = 0]: Uint8Array): boolean {
-  const byteOrderMark = 0xef;
-  return first >= 0x80 && first !== byteOrderMark;
+  const byteOrderMarks = [0xef, 0xfe, 0xff];
+  return first >= 0x80 && !byteOrderMarks.includes(first);
 }
 
 function decode(bytes: Uint8Array): string {

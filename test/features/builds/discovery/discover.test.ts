@@ -216,6 +216,8 @@ describe('the key', () => {
     writeFileSync(key.file, 's3cret');
     await expect(discover({ key })).rejects.toMatchObject({ code: 'KEY_UNAVAILABLE' });
     await expect(discover({ key })).rejects.not.toThrow('s3cret');
+    writeFileSync(key.file, `\uFEFF${mirror.signer.publicKey}`, 'utf16le');
+    await expect(discover({ key })).rejects.toThrow('save it as UTF-8');
     writeFileSync(key.file, (await readKey({ armoredKey: mirror.signer.publicKey })).write());
     expect(await discover({ key })).toMatchObject({ digest });
   });
