@@ -64,7 +64,7 @@ export const gateTests = {
     'features/clones/storages.',
     'features/families/{aliases,api}.',
     'features/links/transfers.',
-    'dashboard/overview.',
+    'dashboard/{overview,roster}.',
     'webhooks/events.',
   ],
 } satisfies Record<string, readonly string[]>;

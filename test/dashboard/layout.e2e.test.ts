@@ -5,9 +5,12 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-test('the dashboard has at most 250 kB of gzipped JavaScript', () => {
+test('the dashboard has at most 250 kB of gzipped JavaScript, besides the readers for roster files', () => {
   const assets = join(import.meta.dirname, '..', '..', 'dist', 'dashboard', 'assets');
-  const scripts = readdirSync(assets).filter((name) => name.endsWith('.js'));
+  // roster.e2e.test.ts checks that these two are loaded only when a file is imported.
+  const scripts = readdirSync(assets).filter(
+    (name) => name.endsWith('.js') && !/^(text|workbook)-/.test(name),
+  );
   expect(scripts).not.toEqual([]);
   expect(
     scripts.reduce((bytes, name) => bytes + statSync(join(assets, `${name}.gz`)).size, 0),

@@ -11,7 +11,12 @@ export interface RosterFile {
   readonly warnings: readonly string[];
 }
 
-export type RosterFileErrorCode = 'FILE_TOO_LARGE' | 'FILE_DAMAGED' | 'FILE_ENCRYPTED' | 'UNSUPPORTED_FORMAT';
+export type RosterFileErrorCode =
+  | 'FILE_TOO_LARGE'
+  | 'FILE_DAMAGED'
+  | 'FILE_ENCRYPTED'
+  | 'SHEET_UNCLEAR'
+  | 'UNSUPPORTED_FORMAT';
 
 /** The error thrown for a file that cannot be turned into the text of a roster. */
 export class RosterFileError extends HubError {

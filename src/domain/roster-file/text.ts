@@ -6,6 +6,7 @@ import { createTooLargeError, maxRosterLength, RosterFileError, type RosterFile 
  * so each further code page makes it misread more files in Windows-1252.
  */
 const labels: Readonly<Record<string, string>> = {
+  ascii: 'utf-8',
   'utf-8': 'utf-8',
   'utf-8-sig': 'utf-8',
   'utf-16': 'utf-16le',
@@ -15,7 +16,7 @@ const labels: Readonly<Record<string, string>> = {
   cp1251: 'windows-1251',
 };
 
-/** Decodes a text file, with a warning if its encoding is not Unicode and therefore a guess. */
+/** Decodes a text file, with a warning if its encoding is a guess: a code page, or UTF-16 without a byte order mark. */
 export function readText(bytes: Uint8Array): RosterFile {
   // A UTF-16 code unit takes at most three bytes in any of the encodings.
   if (bytes.length > 3 * maxRosterLength) throw createTooLargeError();
@@ -27,9 +28,11 @@ export function readText(bytes: Uint8Array): RosterFile {
   // The detector reports both byte order marks as utf-16.
   const label = encoding === 'utf-16' && bytes[0] === 0xfe ? 'utf-16be' : labels[encoding ?? 'utf-8'];
   const decoder = new TextDecoder(label, { fatal: true });
-  const warning = `The file was read as ${decoder.encoding.replace('w', 'W')}. If names look wrong, save it as UTF-8 or .xlsx.`;
+  const isGuess = label !== 'utf-8' && encoding !== 'utf-16';
+  const name = decoder.encoding.toUpperCase().replace('WINDOWS', 'Windows');
+  const warning = `The file was read as ${name}. If names look wrong, save it as UTF-8 or .xlsx.`;
   try {
-    return { text: decoder.decode(bytes), warnings: decoder.encoding.startsWith('utf') ? [] : [warning] };
+    return { text: decoder.decode(bytes), warnings: isGuess ? [warning] : [] };
   } catch (cause) {
     throw new RosterFileError(
       'UNSUPPORTED_FORMAT',

@@ -1,6 +1,7 @@
 import { stringify } from 'csv-stringify/browser/esm/sync';
 import { strFromU8, Unzip, UnzipInflate, zipSync } from 'fflate';
-import readXlsxFile, { type CellValue } from 'read-excel-file/universal';
+import readXlsxFile, { type CellValue, type Row, type Sheet } from 'read-excel-file/universal';
+import { readHeading, type Heading } from '../roster-words.ts';
 import { createTooLargeError, RosterFileError, type RosterFile } from './contents.ts';
 
 /** The XML files in a workbook, by path. */
@@ -13,10 +14,7 @@ const maxCells = 4_000_000;
 /** Deflate expands data at most about 1000 times, so one chunk cannot exceed the limit by much. */
 const chunkBytes = 8192;
 
-/**
- * Converts one sheet of an .xlsx workbook to tab-separated text, whose line numbers are the sheet's row numbers. Like
- * a spreadsheet that saves as CSV, it takes the selected sheet, unless that is empty.
- */
+/** Converts one sheet of an .xlsx workbook to tab-separated text, whose line numbers are the sheet's row numbers. */
 export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
   try {
     const parts = await unpack(bytes);
@@ -25,9 +23,11 @@ export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
       throw createTooLargeError();
     // The reader has no limits, and would inflate large parts in a worker that the dashboard's CSP blocks.
     const sheets = await readXlsxFile(new Blob([zipSync(parts, { level: 0 })]));
-    const filled = sheets.filter(({ data }) => data.length > 0);
-    const { sheet = '', data = [] } = filled.find((other) => other === sheets[selected]) ?? filled[0] ?? {};
-    const rows = data.map((row) => row.map(formatCell));
+    const filled = [...new Set([sheets[selected], ...sheets])].flatMap((other) =>
+      other?.data.some(hasValue) ? other : [],
+    );
+    const { sheet, data } = chooseSheet(filled);
+    const rows = data.slice(0, data.findLastIndex(hasValue) + 1).map((row) => row.map(formatCell));
     const warning = `Only the sheet ${JSON.stringify(sheet)} was read. To use another one, select it and save the workbook.`;
     return {
       text: stringify(rows, { delimiter: '\t', quoted_match: /[,;|]/ }),
@@ -41,6 +41,25 @@ export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
       { cause },
     );
   }
+}
+
+/**
+ * Returns the first sheet with a heading for names, because a workbook can also have notes or a cover sheet.
+ *
+ * @param sheets - The sheets that are not empty, the selected one first.
+ */
+function chooseSheet(sheets: readonly Sheet[]): Sheet {
+  if (sheets.length <= 1) return sheets[0] ?? { sheet: '', data: [] };
+  const findWith = (...headings: readonly (Heading | undefined)[]) =>
+    sheets.find(({ data }) =>
+      data.flat().some((cell) => typeof cell === 'string' && headings.includes(readHeading(cell))),
+    );
+  const found = findWith('name', 'fullName', 'firstName', 'lastName') ?? findWith('person');
+  if (found) return found;
+  throw new RosterFileError(
+    'SHEET_UNCLEAR',
+    'The workbook has several sheets, and none has a heading such as "Name". Add that heading above the students, or delete the other sheets.',
+  );
 }
 
 /** Counts the bytes while it unpacks them, because the sizes that an archive declares can be false. */
@@ -89,6 +108,10 @@ function countCells(xml: string): number {
     last.filledColumn = Math.max(last.filledColumn, column);
   }
   return last.row + last.filledRow * last.filledColumn;
+}
+
+function hasValue(row: Row): boolean {
+  return row.some((cell) => cell !== null);
 }
 
 function formatCell(value: CellValue | null): string {

@@ -1,7 +1,13 @@
 /** Chooses the columns of a roster that hold names and Proxmox users. */
+import {
+  isAboutStudent,
+  isNumberOrDate,
+  readHeading,
+  toHeadingKey,
+  type Heading,
+} from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import type { RosterOptions } from './input.ts';
-import { isAboutStudent, isNumberOrDate, readHeading, toHeadingKey, type Heading } from './roster-words.ts';
 
 type Rows = readonly (readonly string[])[];
 

@@ -1,6 +1,6 @@
 /** Finds the heading row of a roster, below any number of title rows. */
+import { isLogin, isNumberOrDate, readHeading, toHeadingKey, toKey } from '../../domain/roster-words.ts';
 import type { RosterOptions } from './input.ts';
-import { isLogin, isNumberOrDate, readHeading, toHeadingKey, toKey } from './roster-words.ts';
 
 type Row = readonly string[];
 
@@ -40,11 +40,18 @@ function scoreRows(rows: readonly Row[], { nameColumns = [], userColumn = 'none'
       return heading === 'person' || heading === 'email' || cell.endsWith(':') ? 1 : 2;
     });
     // Further down, a single match can be a student's surname or login.
-    const mayBeStudent =
-      index === rows.length - 1 || cells.some((cell) => /^(First|Last|student|user)$/.test(cell));
+    const mayBeStudent = index === rows.length - 1 || looksLikeStudent(cells);
     if (weights.length === 1 && index > Math.max(firstWide, 0) && mayBeStudent) return 0;
     return weights.reduce((sum, weight) => sum + weight, 0);
   });
+}
+
+/** Recognizes rows such as `Ben,Last` and `Guest,student`. */
+function looksLikeStudent(cells: Row): boolean {
+  const [name = '', login = ''] = cells;
+  return (
+    cells.some((cell) => /^(First|Last|Fio)$/.test(cell)) || (/^\P{Ll}/u.test(name) && /^[a-z]+$/.test(login))
+  );
 }
 
 /** Returns the words such as "Student" that a column has in different rows, each as `<column index> <word>`. */
@@ -71,14 +78,15 @@ function areStudents(rows: readonly Row[]): boolean {
 /** Finds headings in any language: a row of words, one of which has only numbers, dates or logins below it. */
 function findUnknownHeadings(rows: readonly Row[], { hasHeader, realm }: RosterOptions): number | undefined {
   const width = Math.max(0, ...rows.map((cells) => cells.length));
+  const lastNarrow = rows.findLastIndex((cells) => countFilled(cells) < 2);
+  const firstLogin = rows.findIndex((cells) => cells.some(isLogin));
   for (let column = 0; column < width; column++) {
     // With a realm, a word above `ben@pve` in the second column is a login too.
     const isValue = (cell: string) =>
       isNumberOrDate(cell) || (isLogin(cell) && (!realm || column !== 1 || /@.*\./.test(cell)));
     const index = rows.findLastIndex((cells) => !isValue(cells[column] ?? ''));
     if (index === rows.length - 1 || !/^[^a-z\d]\D*$/.test(rows[index]?.[column] ?? '')) continue;
-    const isTable = rows.slice(index).every((cells) => countFilled(cells) > 1);
-    if (isTable && !rows.slice(0, index + 1).some((cells) => cells.some(isLogin))) return index;
+    if (index > lastNarrow && (firstLogin === -1 || index < firstLogin)) return index;
   }
   return hasHeader && rows.length > 0 ? 0 : undefined;
 }

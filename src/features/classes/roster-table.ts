@@ -1,9 +1,9 @@
 /** Splits the text of a roster into title rows, headings and rows of cells. */
 import { CsvError, parse } from 'csv-parse/sync';
+import { toKey } from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import { maxStudents, type RosterOptions } from './input.ts';
 import { findHeader, type Header } from './roster-header.ts';
-import { toKey } from './roster-words.ts';
 
 export interface RosterRow {
   readonly line: number;
@@ -47,7 +47,7 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
     throw new RosterError(['The roster is an HTML, XML, RTF or PDF document. Save it as .xlsx or CSV.']);
   // Excel reads the delimiter from a first line such as `sep=;`.
   const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
-  const text = lines.slice(hint.length);
+  const text = dropEmptyEnd(lines.slice(hint.length));
   const reading = declared ? readWith(declared, text, options) : chooseReading(text, options);
   if (reading.error) throw reading.error;
   const start = (reading.header?.index ?? -1) + 1;
@@ -82,6 +82,12 @@ function chooseReading(text: string, options: RosterOptions): Reading {
     .filter((reading) => reading.header && (score(reading) > 0 || width(reading) > 1))
     .toSorted((a, b) => score(b) - score(a) || Number(width(b) > 1) - Number(width(a) > 1));
   return best ?? readWith(findFirstDelimiter(text), text, options);
+}
+
+/** A spreadsheet also saves the formatted rows below its last value, and there can be thousands. */
+function dropEmptyEnd(text: string): string {
+  const lines = text.split('\n');
+  return lines.slice(0, lines.findLastIndex((line) => /[^\s,;]/.test(line)) + 1).join('\n');
 }
 
 function findFirstDelimiter(text: string): string {

@@ -1,5 +1,6 @@
 /** Reads and writes the list of a class's students as CSV. */
 import { stringify } from 'csv-stringify/sync';
+import { isNumberOrDate, isSummary, isTestStudent } from '../../domain/roster-words.ts';
 import { csvOptions } from '../../lib/csv.ts';
 import { RosterError } from './errors.ts';
 import {
@@ -13,7 +14,6 @@ import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
 import { chooseColumns, type ChosenColumns } from './roster-columns.ts';
 import { readTable, tooManyStudents, type RosterTable } from './roster-table.ts';
-import { isNumberOrDate, isSummary, isTestStudent } from './roster-words.ts';
 
 export type RosterEntry = Pick<MachineRow, 'assignedTo' | 'proxmoxUser'>;
 

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { buildWorkbook, toRows, toWindows1251 } from '../../domain/roster-file/files.ts';
 import { openCliSession } from '../session.ts';
 import { runHubInProcess } from '../support.ts';
 import { runOnTerminal } from '../terminal.ts';
@@ -143,7 +144,8 @@ describe('template-hub class with a roster', () => {
     'class create Go --cluster classroom --source 9000 --node room1 --no-teacher-machine --roster students.csv'.split(
       ' ',
     );
-  const writeRoster = (text: string) => writeFileSync(join(session.folder, 'students.csv'), text);
+  const writeRoster = (contents: string | Buffer) =>
+    writeFileSync(join(session.folder, 'students.csv'), contents);
 
   it('reports each invalid line', async () => {
     writeRoster('anna, ben, cleo\nDora\nEmil,emil\n');
@@ -151,6 +153,21 @@ describe('template-hub class with a roster', () => {
       code: 1,
       stderr: expect.stringMatching(/^Line 1: .*\nLine 3: .*\n$/),
     });
+  });
+
+  it('asks for the name columns of a workbook, and names a guessed encoding', async () => {
+    writeRoster(
+      buildWorkbook({
+        Go: toRows([
+          ['Nro', 'Nimi'],
+          [1, 'Aino'],
+        ]),
+      }),
+    );
+    expect(await hub(...create)).toMatchObject({ code: 1, stderr: expect.stringMatching(/"Nro"[^]*"Nimi"/) });
+    expect((await hub(...create, '--dry-run', '--name-columns', 'Nimi')).stdout).toContain('student Go-Aino');
+    writeRoster(toWindows1251('Имя\nВера'));
+    expect((await hub(...create, '--dry-run')).stdout).toMatch(/Windows-1251[^]*student Go-Vera/);
   });
 
   it('previews a class without creating it', async () => {

@@ -67,6 +67,9 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['a title with the label "Name"', 'Name:;Linux\nName;Kurs\nMia Roth;7a', ['Mia Roth']],
   ['a count of students as title', `Teilnehmer;1\n${table}`, [mia]],
   ['footers', `${table}\n1\n03.02.2027\n1 student\nExported on 3 Feb 2027\nPage 1 of 1`, [mia]],
+  ['comments', '# Source: office\nMia Roth,mia@pve\n-----', [mia]],
+  ['thousands of empty rows at its end', table + '\n;'.repeat(20_000), [mia]],
+  ['names that are also headings', 'Al\nFio\nLast\nBo', ['Al', 'Fio', 'Last', 'Bo']],
   ['a column of roles', 'Name,Role\nMia Roth,Student\nBo,Student', ['Mia Roth', 'Bo']],
   ['roles without headings', 'Mia Roth,Student\nBo,Student', ['Mia Roth', 'Bo'], { userColumn: 'none' }],
   [

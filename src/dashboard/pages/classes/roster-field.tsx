@@ -131,9 +131,10 @@ function RosterPreview({
   const labels = Object.fromEntries(plan.columns.map((column, index) => [String(index + 1), column]));
   // Typed students rarely need the options. Headings or a third column indicate a pasted table.
   const isTable = isImported || plan.hasHeader || plan.columns.length > 2;
+  const needsNames = plan.nameColumns.length === 0;
   return (
     <section aria-label="Roster preview">
-      <details open={isTable || Object.keys(rosterOptions).length > 0}>
+      <details open={isTable || needsNames || Object.keys(rosterOptions).length > 0}>
         <summary>Headings, columns and realm</summary>
         <CheckField
           name="hasHeader"
@@ -144,6 +145,7 @@ function RosterPreview({
         <ChecksField
           name="nameColumns"
           label="Name columns"
+          hint={needsNames ? 'Select the column or columns that hold the names.' : undefined}
           labels={labels}
           value={rosterOptions.nameColumns ?? plan.nameColumns.map(String)}
           change={(columns) => choose({ nameColumns: columns.length > 0 ? [...columns] : null })}
@@ -177,7 +179,7 @@ function RosterPreview({
           {warning}
         </p>
       ))}
-      <p>{pluralize(plan.students.length, 'student')}:</p>
+      {!needsNames && <p>{pluralize(plan.students.length, 'student')}:</p>}
       <Lines
         items={plan.students.map(({ name, proxmoxUser }) => `${name} (${proxmoxUser ?? 'no Proxmox user'})`)}
       />

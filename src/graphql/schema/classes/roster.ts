@@ -37,7 +37,9 @@ export const RosterRef = builder.objectRef<Roster>('Roster').implement({
   fields: (t) => ({
     hasHeader: t.exposeBoolean('hasHeader', { description: 'Whether the roster has a heading row.' }),
     columns: t.exposeStringList('columns', { description: 'The heading or a placeholder for each column.' }),
-    nameColumns: t.exposeIntList('nameColumns', { description: 'Columns that are joined to a name.' }),
+    nameColumns: t.exposeIntList('nameColumns', {
+      description: 'Columns that are joined to a name. Empty if the caller must choose them.',
+    }),
     userColumn: t.exposeInt('userColumn', { nullable: true, description: 'Column of the Proxmox users.' }),
     students: t.expose('students', { type: [RosterEntryRef], description: 'The students, in order.' }),
     warnings: t.exposeStringList('warnings', {

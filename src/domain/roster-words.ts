@@ -26,6 +26,7 @@ const headings = {
   userId: /^userid$/,
   email: /^e?mail(address|adresse)?$/,
 } as const;
+const kinds = Object.keys(headings).filter((kind): kind is Heading => kind in headings);
 
 /** The words around a heading that say whose name it is, as in "Student First Name" or "What is your name?". */
 const owner =
@@ -46,11 +47,16 @@ export function toHeadingKey(cell: string): string {
 
 /** Returns what a cell means as a heading. */
 export function readHeading(cell: string): Heading | undefined {
+  // Most cells of a grade book are empty or a short number.
+  if (cell.length < 3) return undefined;
   const key = toHeadingKey(cell);
   // The s of "Students" can also begin the next word, as in "Student Surname".
   const keys = [key, key.replace(owner, ''), key.replace(/^student/, '')];
-  const kinds = Object.keys(headings).filter((kind): kind is Heading => kind in headings);
-  return keys.flatMap((candidate) => kinds.find((kind) => headings[kind].test(candidate)) ?? [])[0];
+  for (const candidate of new Set(keys)) {
+    const found = kinds.find((kind) => headings[kind].test(candidate));
+    if (found) return found;
+  }
+  return undefined;
 }
 
 /** Returns whether a heading says that it is about the student, who may be listed beside a parent or teacher. */
@@ -81,11 +87,13 @@ export function isNumberOrDate(cell: string): boolean {
 const summary =
   /^((max(imum)?)?points(possibles?)?|(mogliche)?punkte|puntos(posibles)?|(due)?date|datum|fecha|(grand)?total(students)?|sum(me)?|count|gesamt(durchschnitt)?|anzahl|(overall|class)?average|(klassen)?durchschnitt|mittelwert|moyenne|promedio)\d*$/;
 const footer =
-  /^((exported|generated|printed|created|downloaded|erstellt|exportiert|gedruckt|stand|page|seite)\b.*[\d:]|\d+ (students?|participants?|rows?|records?|schüler|teilnehmer))/i;
+  /^((exported|generated|printed|created|downloaded|erstellt|exportiert|gedruckt|stand|page|seite)\b.*[\d:]|\d+ (students?|participants?|rows?|records?|schüler|teilnehmer)( in total)?$)/i;
+/** A comment, a rule or the fence of a Markdown code block. */
+const comment = /^(# |```|[-=_*]+$)/;
 
-/** Returns whether the text in a name column labels a row of points, dates or totals, or is the footer of a report. */
+/** Returns whether the text in a name column labels a row of points, dates or totals, or is a footer or comment. */
 export function isSummary(name: string): boolean {
-  return summary.test(toKey(name)) || footer.test(name);
+  return summary.test(toKey(name)) || footer.test(name) || comment.test(name);
 }
 
 /** Returns whether a name is that of the account with which a teacher previews a course in Canvas or Blackboard. */
