@@ -11,7 +11,7 @@ import { readTestPart, selectTests } from './scripts/test-selection.ts';
 //   *.scenario.test.ts   scenarios    all other whole-system scenarios, exhaustive tables and slow property tests
 //   *.e2e.test.ts        e2e          starts the application, a process, a browser or its own PostgreSQL,
 //                                     waits for a real timeout, or needs an address other than 127.0.0.1
-//   *.external.test.ts   external     needs Ansible, cloud-init, nginx, PgBouncer or Prometheus
+//   *.external.test.ts   external     needs Ansible, cloud-init, nginx, PgBouncer, Prometheus or the npm registry
 //   *.store.*            postgresql   runs on PostgreSQL as well as in its own tier
 // `npm test` runs every project whose name starts with "sqlite".
 const allTests = 'test/**/*.test.ts';

@@ -5,8 +5,8 @@
 import { measure, measureMigration, nodeCount, templates } from './replication/scenario.ts';
 
 /**
- * The duration of the `one_source` scenario at commit a03b730, which read every copy from the original. See
- * docs/development/benchmarks.md to repeat the measurement.
+ * The duration of the `one_source` scenario at commit a03b730, which read every copy from the original. To
+ * repeat it there, put every template on `pve1` in `bench/replication-support/world.ts`, and call `measure({})`.
  */
 const baselineSeconds = 2989.79;
 

@@ -56,6 +56,7 @@ test.each([9000, null, 4711])(
   'an imported base with the source %s needs no --source or --cluster',
   async (sourceVmid) => {
     const { lab, hub, readBase } = await openImportedBase(sourceVmid);
+    expect(await hub('class show Go')).toMatchObject({ stdout: expect.stringContaining('9200') });
 
     expect(await hub('class register-template Go 9200 --replicate')).toMatchObject({ code: 0 });
     await hub('scan');

@@ -46,7 +46,7 @@ Set these environment variables:
                             The default is:
                   ${defaultShell}
 
-See docs/development/testing.md.`;
+See docs/development/real-cluster.md.`;
 
 const required = z.string({ error: 'is not set' });
 
