@@ -30,12 +30,17 @@ export function installErrorHandlers(app: FastifyInstance, logger: Logger): void
 /** Responds to a request that Fastify rejected before the route handler ran. */
 export function handleFrameworkError(
   error: FastifyError,
-  _request: FastifyRequest,
+  request: FastifyRequest,
   reply: FastifyReply,
 ): void {
   const status = error.statusCode ?? 400;
-  const headers: Record<string, string> = status === 413 ? { connection: 'close' } : {};
-  sendReply(reply, replyError(status, describeFrameworkError(error), headers));
+  if (status === 413) {
+    // Fastify would close the connection, and a client that is still sending would never see the reason. The rest of
+    // the body is discarded instead, for no longer than the request timeout.
+    reply.removeHeader('connection');
+    request.raw.resume();
+  }
+  sendReply(reply, replyError(status, describeFrameworkError(error)));
 }
 
 /**

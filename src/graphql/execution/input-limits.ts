@@ -14,6 +14,9 @@ export const maxRequestBytes = 100_000;
 /** Maximum number of values in all variables. A variable counts each time that the document uses it. */
 const maxValues = 100_000;
 
+/** The fields with a higher limit than `maxEntries`. A client cannot split what a preview has returned. */
+const longLists: ReadonlyMap<string | undefined, number> = new Map([['previewedVmids', 50_000]]);
+
 /** The name of the arguments and input fields that take a roster. Their resolvers check its length. */
 const rosterField = 'roster';
 
@@ -30,7 +33,7 @@ export function checkDocumentLength(document: DocumentNode): GraphQLError | unde
   if (length <= maxRequestBytes) return undefined;
   visit(document, {
     StringValue: ({ loc }, _key, parent) => {
-      if (loc && isRosterField(parent)) length -= loc.end - loc.start;
+      if (loc && getFieldName(parent) === rosterField) length -= loc.end - loc.start;
     },
   });
   return length > maxRequestBytes ? requestTooLarge() : undefined;
@@ -51,24 +54,25 @@ export function useVariableLimits(): Plugin {
 function checkVariables({ document, variableValues }: ExecutionArgs): GraphQLError | undefined {
   let remaining = maxValues;
 
-  function check(value: unknown, path: readonly string[], isRoster: boolean): GraphQLError | undefined {
+  function check(value: unknown, path: readonly string[], field?: string): GraphQLError | undefined {
     remaining -= 1;
     if (remaining < 0) return tooMany(`The variables have more than ${formatLimit(maxValues)} values.`);
     if (typeof value === 'string')
-      return value.length > maxRequestBytes && !isRoster ? requestTooLarge() : undefined;
+      return value.length > maxRequestBytes && field !== rosterField ? requestTooLarge() : undefined;
     if (typeof value !== 'object' || value === null) return undefined;
-    if ((Array.isArray(value) ? value : Object.keys(value)).length > maxEntries)
-      return tooMany(`"$${path.join('.').slice(0, 200)}" has more than ${formatLimit(maxEntries)} values.`);
+    const limit = longLists.get(field) ?? maxEntries;
+    if ((Array.isArray(value) ? value : Object.keys(value)).length > limit)
+      return tooMany(`"$${path.join('.').slice(0, 200)}" has more than ${formatLimit(limit)} values.`);
     for (const [key, inner] of Object.entries(value)) {
       if (key.length > maxRequestBytes) return requestTooLarge();
-      const error = check(inner, [...path, key], key === rosterField);
+      const error = check(inner, [...path, key], key);
       if (error) return error;
     }
     return undefined;
   }
 
-  for (const { name, isRoster } of listVariableUses(document)) {
-    const error = check(variableValues?.[name], [name], isRoster);
+  for (const { name, field } of listVariableUses(document)) {
+    const error = check(variableValues?.[name], [name], field);
     if (error) return error;
   }
   return undefined;
@@ -76,7 +80,8 @@ function checkVariables({ document, variableValues }: ExecutionArgs): GraphQLErr
 
 interface VariableUse {
   readonly name: string;
-  readonly isRoster: boolean;
+  /** The argument or input field whose value the variable is. */
+  readonly field: string | undefined;
 }
 
 /** Yoga caches parsed documents, so most requests find their entry. */
@@ -87,16 +92,15 @@ function listVariableUses(document: DocumentNode): readonly VariableUse[] {
     const uses: VariableUse[] = [];
     visit(document, {
       VariableDefinition: () => false,
-      Variable: ({ name }, _key, parent) =>
-        void uses.push({ name: name.value, isRoster: isRosterField(parent) }),
+      Variable: ({ name }, _key, parent) => void uses.push({ name: name.value, field: getFieldName(parent) }),
     });
     return uses;
   });
 }
 
-function isRosterField(node: ASTNode | readonly ASTNode[] | undefined): boolean {
-  if (node === undefined || !('kind' in node)) return false;
-  return (node.kind === Kind.ARGUMENT || node.kind === Kind.OBJECT_FIELD) && node.name.value === rosterField;
+function getFieldName(node: ASTNode | readonly ASTNode[] | undefined): string | undefined {
+  if (node === undefined || !('kind' in node)) return undefined;
+  return node.kind === Kind.ARGUMENT || node.kind === Kind.OBJECT_FIELD ? node.name.value : undefined;
 }
 
 function tooMany(reason: string): RequestError {

@@ -1,3 +1,5 @@
+import { connect } from 'node:net';
+import { text as readText } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { createTokenService } from '../../../src/access/token-service.ts';
 import { graphql } from '../../../src/cli/api/graphql.ts';
@@ -37,6 +39,14 @@ describe('the limit on lists', () => {
       { extensions: { code: 'BAD_USER_INPUT' }, message: expect.stringMatching(/policy\.quietHours.*1,000/) },
     ]);
     expect((await send(1000)).data).toEqual({ setReplicationPolicy: { userErrors: [{ code: 'OFFLINE' }] } });
+  });
+
+  it('lets a client confirm the removal of thousands of replicas', async () => {
+    const remove =
+      'mutation ($input: RemoveReplicasInput!) { removeReplicas(input: $input) { userErrors { code } } }';
+    const previewedVmids = Array.from({ length: 10_000 }, (_, index) => 90_000 + index);
+    const { data } = await (await start()).query(remove, { input: { clusterId: 'lab', previewedVmids } });
+    expect(data).toEqual({ removeReplicas: { userErrors: [{ code: 'OFFLINE' }] } });
   });
 
   it('applies to subscriptions', async () => {
@@ -109,6 +119,21 @@ describe('the size of a request', () => {
     const body = JSON.stringify({ query: preview, variables: { text: long } });
     expect(await post(hub, body, { authorization: `Bearer ${text}` })).toMatchObject({ status: 413 });
   });
+
+  it.each(['TRUSTED', 'UNKNOWABLE'] as const)(
+    'is refused without cutting off the upload of a %s user',
+    async (user) => {
+      const hub = await startHub({ empty: true, identifyLocalUser: async () => user });
+      onTestFinished(() => hub.close());
+      const socket = connect(Number(new URL(hub.url).port), '127.0.0.1');
+      for (const size of [2_000_000, 10_000_000])
+        socket.write(
+          `POST /graphql HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\ncontent-length: ${size}\r\n\r\n${' '.repeat(size)}`,
+        );
+      socket.write('GET /livez HTTP/1.1\r\nhost: localhost\r\nconnection: close\r\n\r\n');
+      expect((await readText(socket)).match(/(?<=HTTP\/1\.1 )\d+/g)).toEqual(['413', '413', '200']);
+    },
+  );
 
   it('is explained by the CLI, although the upload is not finished when the limit is reached', async () => {
     const api = connectRemoteApi({ url: (await start()).url, signal: new AbortController().signal });
