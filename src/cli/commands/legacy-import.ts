@@ -16,12 +16,14 @@ import type {
   ReplicaCandidate,
 } from '../../features/legacy-import/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from '../../store/database-url.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
 import { createNote } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
+import { formatServerFlags } from '../server-flags.ts';
 import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../settings.ts';
 
 interface ImportCommandOptions extends SettingOptions {
@@ -81,11 +83,12 @@ async function offerPins(options: ImportCommandOptions, context: CliContext): Pr
     });
   const remaining = listUnverifiedClusters(options, context);
   if (remaining.length === 0) return;
+  const flags = formatServerFlags({ clusters: options.clusters });
   writeBlocks(context, [
     '',
     'Warning: with "verify_ssl: false", whoever answers at a cluster\'s address gets',
     'its credentials. Pin the certificates before any other command connects:',
-    ...remaining.map((id) => `  template-hub cluster pin ${id}`),
+    ...remaining.map((id) => `  template-hub cluster pin ${quoteShell(id)}${flags}`),
   ]);
 }
 

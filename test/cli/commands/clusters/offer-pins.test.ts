@@ -71,6 +71,11 @@ it('import sends no request to pin a certificate', async () => {
   expect(requests).toBe(0);
 });
 
+it('import prints a command that pins in the clusters file that it was given', async () => {
+  const { stdout } = await runHubInProcess([...importCommand, '--clusters', 'clusters.json'], temp);
+  expect(stdout).toContain('template-hub cluster pin lab --clusters clusters.json\n');
+});
+
 it('a dry run of import pins nothing', async () => {
   expect(await confirmInProcess([...importCommand, '--dry-run'], 'y', temp)).toBe(0);
   expect(readEntry()).not.toHaveProperty('fingerprint');
