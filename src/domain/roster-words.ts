@@ -71,7 +71,8 @@ export function isLogin(cell: string): boolean {
 
 const month = String.raw`(jan|ene|f[eé][bv]|m[aä]r|mrz|a[pvb]r|ma[iy]|ju[iln]|aug|ao[uû]|ago|sep|o[ck]t|nov|d[eéi][cz])\p{L}{0,6}`;
 const numbersAndDates = [
-  /^[^\p{L}\d]*\d\P{L}*$/u,
+  // Exports write `="007"` to keep leading zeros. Any other formula is text.
+  /^(?!=[^"])[^\p{L}\d]*\d\P{L}*$/u,
   // Excel shows a long number as 1.2E+11.
   /^\d[\d.,]*e[+-]\d+$/i,
   /^\d{1,4}[-./]\d{1,2}[-./]\d{1,4}/,
