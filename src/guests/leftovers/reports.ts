@@ -169,8 +169,8 @@ async function findStoppedCopy({ store }: LeftoverScan, guest: PresentGuest): Pr
 }
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */
-function isUnmarkedClone({ marker, config, stub }: PresentGuest): boolean {
-  return marker === undefined && copyLocks.has(config.lock) && (stub || config.disks.length === 0);
+function isUnmarkedClone({ marker, config }: PresentGuest): boolean {
+  return marker === undefined && copyLocks.has(config.lock) && config.disks.length === 0;
 }
 
 /**
