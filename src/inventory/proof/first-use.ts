@@ -13,7 +13,8 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../observation.ts';
-import type { TrustSources } from '../trust/judgement.ts';
+import { listRecordedVerdicts } from '../trust/facts.ts';
+import { readTrustRows, type TrustSources } from '../trust/judgement.ts';
 import type { PermissionReader } from '../trust/permissions.ts';
 import { readClaim } from './claims.ts';
 import { hashClaim, type LineageClaim } from './rules.ts';
@@ -80,7 +81,7 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
     trust === undefined && found.some(([, pin]) => stored === undefined || pin !== unreadPin);
   const pins = Object.fromEntries([
     ...Object.entries(before).filter(([vmid, pin]) => pin !== unreadPin && (listed.has(vmid) || !complete)),
-    ...(isCheckDue ? await omitLimited(found, input) : found),
+    ...(isCheckDue ? await omitLimited(store, found, input) : found),
   ]);
   if (JSON.stringify(pins) === JSON.stringify(stored)) return pins;
   const vmids = guests
@@ -128,11 +129,16 @@ function savePins(
 
 /** Drops the pins of guests that a limited account can change. If that is unknown, the next scan checks again. */
 async function omitLimited(
+  store: Store,
   pins: readonly [string, string][],
   { observation, readPermissions }: PinInput,
 ): Promise<[string, string][]> {
   const { permissions } = await readPermissions();
-  const pools = new Map(observation.guests.map(({ vmid, pool }) => [String(vmid), pool]));
+  // Leaving a pool must not help a guest that is still waiting for this check.
+  const verdicts = listRecordedVerdicts(await readTrustRows(store, observation.clusterId));
+  const pools = new Map(
+    observation.guests.map(({ vmid, pool }) => [String(vmid), pool ?? verdicts.get(vmid)?.pool]),
+  );
   return pins.flatMap(([vmid, pin]): [string, string][] => {
     const finding = permissions({ vmid: Number(vmid), pool: pools.get(vmid) });
     if (typeof finding === 'string') return [[vmid, unreadPin]];

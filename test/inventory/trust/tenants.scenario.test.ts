@@ -85,6 +85,20 @@ describe("without a trust rule, a tenant's template", () => {
     },
   );
 
+  test('is no copy either if it leaves its pool before the permissions are readable', async () => {
+    const site = await openSite();
+    await site.make(300, 'ubuntu', 'ours');
+    await site.make(500, 'ubuntu-replica-pve2', 'forged', tenantOnPve2);
+    await site.failAclRequests();
+    await site.hub('scan');
+    await site.leave(500, 'tenant');
+    await site.apply({ do: 'fault-off' });
+    await site.run();
+
+    expect(await site.gives('ubuntu')).toEqual(['ours', 'ours']);
+    expect(await site.show(500)).toEqual({ integrity: 'UNVERIFIED', isReplica: false });
+  });
+
   test('is only a note under a name of its own, and is copied once it is adopted', async () => {
     const site = await openSite();
     await site.make(500, 'app', 'own', tenantOnPve2);
