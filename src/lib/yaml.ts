@@ -27,6 +27,9 @@ const maxReferences = 1000;
 /** A key or value needs fewer tokens than this, including its punctuation. */
 const tokensPerNode = 4;
 
+/** The setup writes an entry for each existing replica under this key, so only `maxNodes` limits it. */
+const longMappingKey = 'trusted_copies';
+
 /** A YAML text exceeds a limit. The message follows the name of the file, and never quotes the text. */
 export class YamlLimitError extends HubError {
   constructor(reason: string) {
@@ -108,15 +111,20 @@ function resolveAliases(document: Document): Map<Alias, Node> {
 /** Walks the document as if its aliases were expanded, and stops at the first limit. */
 function checkSize(document: Document, targets: ParsedYaml['targets'], lineOf: ParsedYaml['lineOf']): void {
   const pending: unknown[] = [document.contents];
+  const longMappings = new Set<unknown>();
   for (let count = 1; pending.length > 0; count += 1) {
     const next = pending.pop();
     const node = isAlias(next) ? targets.get(next) : next;
     const items: unknown[] = isCollection(node) ? node.items : [];
-    if (isNode(node) && items.length > maxEntries)
+    if (isNode(node) && items.length > maxEntries && !longMappings.has(next))
       throw new YamlLimitError(
         `line ${lineOf(node.range?.[0] ?? 0)}: a list or mapping has more than ${formatLimit(maxEntries)} entries`,
       );
-    pending.push(...items.flatMap((item) => (isPair(item) ? [item.key, item.value] : [item])));
+    for (const item of items) {
+      if (isPair(item) && isScalar(item.key) && item.key.value === longMappingKey)
+        longMappings.add(item.value);
+      pending.push(...(isPair(item) ? [item.key, item.value] : [item]));
+    }
     if (count + pending.length > maxNodes) throw tooManyNodes();
   }
 }

@@ -61,6 +61,11 @@ describe('the limits of the clusters file', () => {
     expect(read(listOf(1000)).parsed?.sections['clusters']).toHaveLength(1000);
   });
 
+  it('allow the thousands of trusted copies that the setup can write', () => {
+    const copies = repeat(5000, (index) => `      ${1000 + index}: hash\n`);
+    expect(read(`clusters:\n  - id: lab\n    trusted_copies:\n${copies}`).messages).toEqual([]);
+  });
+
   it('allow hundreds of clusters to share an anchor, also beside a cloud-config', () => {
     const clusters = repeat(300, (index) => `  - { id: c${index}, replication: *policy }\n`);
     const { parsed, messages } = read(
