@@ -160,7 +160,10 @@ export function openKeyFile(database: string): KeySource {
       const keys = readLines(file);
       if (keys.length > 0 || !create) return keys;
       createKeyFile(database);
-      return readLines(file);
+      const created = readLines(file);
+      if (created.length > 0) return created;
+      const message = `The key file ${file} is empty. Restore it from a backup, or delete it to get a new key.`;
+      throw new SecretKeyError('SECRET_KEY_MISSING', message);
     },
     rotate: () => rotateKeyFile(database),
   };

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 
 const first = { read: () => ['the first key'] };
@@ -55,6 +55,17 @@ it('the key file is created with owner-only permissions', () => {
   expect((statSync(file).mode & 0o777).toString(8)).toBe('600');
   expect([vault.isCurrent(encrypted), vault.decrypt(encrypted)]).toEqual([false, 'a secret']);
   rmSync(folder, { recursive: true });
+});
+
+it('an empty key file is an error, and no reason to leave a marker unsigned', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'hub-vault-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const database = join(folder, 'hub.db');
+  writeFileSync(database, '');
+  writeFileSync(`${database}.key`, '\n');
+  const vault = createVault(openKeyFile(database));
+  expect(() => vault.createSigner('markers').sign('text')).toThrow(/hub\.db\.key is empty/);
+  expect(() => vault.encrypt('a secret')).toThrow(/hub\.db\.key is empty/);
 });
 
 it('encrypt() throws instead of returning plain text if no key is configured', () => {
