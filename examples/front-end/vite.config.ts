@@ -2,7 +2,7 @@
 import type { IncomingMessage } from 'node:http';
 import { defineConfig } from 'vite';
 
-/** Without tokens, Template Hub trusts local requests, and the proxy would make every request look local. */
+/** Without tokens, Template Hub takes every request through this proxy for one from the user who runs Vite. */
 function isFromOwnPage({ headers: { origin, host }, socket }: IncomingMessage): boolean {
   const isLocal = ['127.0.0.1', '::1', '::ffff:127.0.0.1'].includes(socket.remoteAddress ?? '');
   return isLocal && (origin === undefined || origin === `http://${host}`);
