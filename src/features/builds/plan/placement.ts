@@ -1,7 +1,12 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { isTrusted, type TrustRule } from '../../../domain/trust.ts';
-import { findExcludedRange } from '../../../domain/vmid-rule.ts';
+import {
+  findExcludedRange,
+  listCopyRanges,
+  restrictRange,
+  type VmidRule,
+} from '../../../domain/vmid-rule.ts';
 import {
   checkNode,
   createSpaceLedger,
@@ -184,7 +189,7 @@ function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput
   const seeds = boots ? [imports, ...files].find(({ content }) => content.includes('iso')) : undefined;
   if (boots && seeds === undefined) return describeMissingContent(node, 'iso', imports, source);
 
-  const location = chooseLocation(source, policy, observation.trust);
+  const location = chooseLocation(source, policy, observation.trust, input.facts.vmidRule);
   if (location === undefined)
     return fail(
       'SOURCE_UNTRUSTED',
@@ -260,20 +265,26 @@ function chooseLocation(
   source: ImageSource,
   policy: ReplicationPolicy,
   trust: TrustRule | undefined,
+  rule: VmidRule | undefined,
 ): Location | undefined {
   const preferred = { pool: source.pool ?? policy.pool, vmids: source.vmidRange ?? policy.vmidRange };
   const pools = source.pool ? [] : (trust?.pools.filter((pool) => !/[*?]/.test(pool)) ?? []);
-  const ranges = source.vmidRange ? [] : (trust?.vmidRanges ?? []);
+  const ranges = source.vmidRange
+    ? []
+    : (trust?.vmidRanges.filter((range) => restrictRange(range, rule)) ?? []);
   const candidates = [
     preferred,
     ...ranges.map((vmids) => ({ ...preferred, vmids })),
     ...pools.map((pool) => ({ ...preferred, pool })),
   ];
-  return candidates.find(
-    ({ pool, vmids }) =>
+  return candidates.find(({ pool, vmids }) => {
+    // The datacenter's rule can move a build out of the default range.
+    const [used = vmids] = vmids ? listCopyRanges(vmids, rule) : [];
+    return (
       isTrusted(trust, { vmid: 0, pool }) ||
-      trust?.vmidRanges.some(({ first, last }) => vmids && first <= vmids.first && vmids.last <= last),
-  );
+      trust?.vmidRanges.some(({ first, last }) => used && first <= used.first && used.last <= last)
+    );
+  });
 }
 
 const gib = 1024 ** 3;

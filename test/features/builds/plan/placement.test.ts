@@ -154,3 +154,17 @@ test('a staging storage that allows disks still gets the image, but is not safe 
   });
   expect(staging('images').some(isStagingOnly)).toBe(false);
 });
+
+const copies = { first: 90_000, last: 99_999 };
+const low = { first: 500, last: 599 };
+
+test.each([
+  [[copies, low], { placement: { vmids: low } }],
+  [[copies], { failure: { code: 'SOURCE_UNTRUSTED' } }],
+])('a build stays in the trusted ranges %j if next-id excludes the first', (vmidRanges, expected) => {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13' });
+  const policy = { ...defaultPolicy, vmidRange: copies };
+  const cluster = { ...observation, trust: { pools: [], vmidRanges } };
+  const facts = { ...unknownFacts, vmidRule: { range: { first: 100, last: 9999 }, isUnique: false } };
+  expect(placeBuild({ source, policy, observation: cluster, facts })).toMatchObject(expected);
+});
