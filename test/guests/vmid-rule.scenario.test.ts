@@ -138,3 +138,32 @@ test('a link follows the rules of both clusters, also after a failed transfer', 
   expect(Math.min(...vmids)).toBeGreaterThan(9002);
   expect(lab.guests().map(({ vmid }) => vmid)).toEqual([9000]);
 });
+
+test('a link goes on to the next block if only Proxmox knows that the first is used up', async () => {
+  const options = { world: 'link', links: [labToEdge], nextId: 'enforce=1,unique=1,upper=10000' };
+  const lab = await openNextIdLab({ ...options, usedVmids: listRange(9001, 999) });
+  await lab.run();
+  expect(lab.findVmids(/^debian/, 'edge').map((vmid) => Math.floor(vmid / 1000))).toEqual([8]);
+});
+
+test('a repeated recovery under a new VMID makes no second original, and asks for no deletion', async () => {
+  const lab = await openNextIdLab({ nextId: 'enforce=1,unique=1' });
+  await lab.run();
+  const copies = lab.findVmids(/^base-1.*replica/);
+  await lab.delete(9000);
+  await lab.add(9100, 'base-1');
+  await lab.advance(3_600_000);
+  await lab.run();
+  const recover = (...flags: string[]) => lab.hub('template', 'recover', 'base-1', '--yes', ...flags);
+  const chosen = await recover('--vmid=9100');
+  expect(chosen).toMatchObject({ code: 1, stderr: expect.not.stringContaining('qm destroy') });
+
+  const from = lab.guests().find(({ vmid }) => copies.includes(vmid))?.vmid;
+  expect(await recover(`--from=${from}`)).toMatchObject(ok);
+  const originals = lab.findVmids(/^base-1$/);
+  expect(await recover(`--from=${from}`)).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/already\s+has/),
+  });
+  expect(lab.findVmids(/^base-1$/)).toEqual(originals);
+});

@@ -40,7 +40,7 @@ import {
 } from './plan/recover.ts';
 import { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
-import { replaceForbiddenVmid } from './recovery-vmid.ts';
+import { checkNotRecovered, replaceForbiddenVmid } from './recovery-vmid.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 import { isReached } from './scan.ts';
 import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, Replicator } from './types.ts';
@@ -125,6 +125,7 @@ async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {
     isFormerVmid,
     trust: observation.trust,
   });
+  if (replacement) await checkNotRecovered(prisma, cluster.id, image);
   const target = { ...requested, vmid: replacement?.vmid ?? requested.vmid };
   const { source, step, route, storages, warnings } = await chooseDraft(
     options,

@@ -3,6 +3,7 @@ import { isTrusted, type TrustRule } from '../../domain/trust.ts';
 import { mayReuseVmid, restrictRange, type VmidRule } from '../../domain/vmid-rule.ts';
 import { formatVmidRange, type VmidRange } from '../../domain/vmid.ts';
 import { findUsableVmid, readReservedVmids } from '../../guests/index.ts';
+import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getVmidRule, probeVmid } from '../../proxmox/endpoints/vmids.ts';
 import type { Database } from '../../store/database.ts';
@@ -31,12 +32,16 @@ export async function replaceForbiddenVmid(
   const state = await probeVmid(client, vmid);
   if (state === 'usable') return undefined;
   const rule = await getVmidRule(client);
-  if (state === 'taken' && (!isFormerVmid || mayReuseVmid(vmid, rule))) return undefined;
+  if (state === 'taken' && mayReuseVmid(vmid, rule)) return undefined;
   const forbids = `The datacenter option next-id forbids VMID ${vmid}`;
   if (rule === undefined || !isFormerVmid) {
     const allowed = rule ? ` in ${formatVmidRange(rule.range)}` : '';
     const unused = rule?.isUnique ? ' that no guest has had' : '';
-    throw refuseRecovery(name, `${forbids}. Choose another VMID${allowed}${unused}`, 'vmid');
+    throw refuseRecovery(
+      name,
+      `${forbids}. Choose another VMID${allowed}${unused}${rule ? ', or none' : ''}`,
+      'vmid',
+    );
   }
   const found = await findUsableVmid(database, client, {
     listRanges: () => listTrustedRanges(request, rule),
@@ -44,11 +49,37 @@ export async function replaceForbiddenVmid(
     reserved: await readReservedVmids(database, client.clusterId),
   });
   if (!('vmid' in found)) {
-    const reason = `${forbids}, and leaves no other that the cluster would trust. Widen next-id, or choose a trusted pool`;
+    const reason = `${forbids}, and leaves no other that the cluster would trust. Add an allowed VMID to trust.vmidRanges, widen next-id, or choose a trusted pool`;
     throw refuseRecovery(name, reason, 'vmid');
   }
-  const warning = `${forbids}, so ${name} gets VMID ${found.vmid}. Change the scripts that use the old VMID`;
+  const warning = `${forbids}, so ${name} gets VMID ${found.vmid}. Change the scripts and policies that use the old VMID`;
   return { vmid: found.vmid, warning };
+}
+
+/**
+ * Refuses to repeat a recovery that took a new VMID. Under the former VMID, the recovered original itself prevents that.
+ *
+ * @throws {JobError} `RECOVERY_NOT_POSSIBLE`
+ */
+export async function checkNotRecovered(
+  database: Database,
+  clusterId: string,
+  { original: { name }, copy, copies }: KeptImage,
+): Promise<void> {
+  const done = await database.replicationStep.findFirst({
+    where: { clusterId, name, kind: 'RECOVER', phase: 'DONE' },
+    orderBy: { id: 'desc' },
+  });
+  if (!done?.vmid) return;
+  if (
+    !copies.some(({ vmid, generation }) => vmid === done.sourceVmid && generation === done.sourceGeneration)
+  )
+    return;
+  const intact = { state: 'PRESENT', integrity: 'VERIFIED', history: 'RECOVERED' } as const;
+  if ((await database.template.count({ where: { clusterId, name, vmid: done.vmid, ...intact } })) === 0)
+    return;
+  const reason = `Its earlier recovery ${done.vmid} already has the image of copy ${copy.vmid}. To make another, choose a free VMID`;
+  throw refuseRecovery(name, reason, 'vmid');
 }
 
 /** Lists the allowed ranges in which the recovered original would be trusted. */

@@ -1,5 +1,6 @@
-import { defaultVmidRange } from '../../../domain/defaults.ts';
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
+import { listCopyRanges } from '../../../domain/vmid-rule.ts';
+import { isInRange } from '../../../domain/vmid.ts';
 import {
   allocatePhase,
   classifyOwnership,
@@ -16,7 +17,7 @@ import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { addPoolMember } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
-import { isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
+import { getVmidRule, isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findQuietEnd } from '../../placements/index.ts';
 import type { Link } from '../link.ts';
@@ -85,11 +86,11 @@ export async function startTransfer(
   }
   const { client, signal } = target.context;
   const state = readCloneState(step);
-  const range = state.recipe.crossing?.vmids ?? defaultVmidRange;
-  const isInRange = range.first <= target.vmid && target.vmid <= range.last;
-  const isUsable = isInRange && (await isVmidUsable(client, target.vmid, signal));
+  const ranges = listCopyRanges(state.recipe.crossing?.vmids, await getVmidRule(client, { signal }));
+  const range = ranges.find((allowed) => isInRange(target.vmid, allowed));
+  const isUsable = range !== undefined && (await isVmidUsable(client, target.vmid, signal));
   const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);
-  await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
+  if (isUsable) await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
   const avoid = [...new Set([...state.avoid, remoteVmid])];
   // A step that is retried counts its timeouts anew.
   const parameters = formatCloneState({ ...state, avoid, timeouts: undefined });

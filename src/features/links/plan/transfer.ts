@@ -70,12 +70,12 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   if ('reason' in chosen) return chosen;
   const { source: copy } = described;
   const { destination } = chosen;
-  const free = pickVmid(context);
-  if (free === undefined) {
+  const vmid = pickVmid(context);
+  if (vmid === undefined) {
     const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}; widen the vmidRange in the policy of ${input.link.to}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
-  const step = toPlannedTransfer(original, { copy, destination, ...free, pool: location.pool, input });
+  const step = toPlannedTransfer(original, { copy, destination, vmid, pool: location.pool, input });
   const { wait, inputs } = decideTransferRetry(step, input);
   if (wait) return { reason: wait };
   const reservation = reserveSpace(copy, destination, context);
@@ -142,24 +142,22 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
  * Picks the next VMID that is free in both clusters. The clone's lineage marker names this VMID and must
  * not match a guest in the source cluster.
  */
-function pickVmid({ input: { source, target }, taken }: TransferContext): TargetVmid | undefined {
+function pickVmid({ input: { source, target }, taken }: TransferContext): number | undefined {
   const guests = [...source.observation.guests, ...target.observation.guests];
   const used = new Set([...guests.map(({ vmid }) => vmid), ...target.claimed, ...taken]);
   const { range, lastUsed } = target.vmids;
   const { vmidRule } = target.facts;
   for (const allowed of listCopyRanges(target.policy.vmidRange ?? range, vmidRule)) {
     const vmid = listVmidsAfter(allowed, lastUsed).find((candidate) => !used.has(candidate));
-    if (vmid !== undefined) return { vmid, vmids: vmidRule ? allowed : target.policy.vmidRange };
+    if (vmid !== undefined) return vmid;
   }
   return undefined;
 }
 
-/** A VMID in the target cluster, and the range from which the transfer takes another if necessary. */
-type TargetVmid = Pick<PlannedTransfer, 'vmid' | 'vmids'>;
-
-interface TransferDetails extends TargetVmid {
+interface TransferDetails {
   copy: CopySource;
   destination: TransferDestination;
+  vmid: number;
   /** The pool of the clone in the source cluster. */
   pool: string | undefined;
   input: LinkPlanInput;
@@ -167,7 +165,7 @@ interface TransferDetails extends TargetVmid {
 
 function toPlannedTransfer(
   original: ObservedPlanTemplate,
-  { copy, destination, vmid, vmids, pool, input }: TransferDetails,
+  { copy, destination, vmid, pool, input }: TransferDetails,
 ): PlannedTransfer {
   const { observed, name } = original;
   const { details, kind, node } = observed;
@@ -199,7 +197,7 @@ function toPlannedTransfer(
     vmid,
     storage,
     bridge,
-    vmids,
+    vmids: target.policy.vmidRange,
     clone: {
       ...planClone(copy, destination, { ...input.source.policy, pool }),
       set: { tags: planTags(observed.tags, input) },
