@@ -19,7 +19,7 @@ import { loadClassFacts } from './fact-loader.ts';
 import { inspectClassGuest } from './guest-inspection.ts';
 import { matchesCreatedGuest } from './identity.ts';
 import { addPendingRemovals } from './plan/deletion.ts';
-import type { ClassFacts, MachineFacts } from './plan/facts.ts';
+import type { MachineFacts } from './plan/facts.ts';
 import {
   createResetError,
   findOlderBases,
@@ -45,11 +45,12 @@ export async function loadResetPlan(
 ): Promise<GuestPlan> {
   const client = getRetryingClient(context, classRow.clusterId);
   const loaded = await loadClassFacts(context, classRow);
-  const facts = {
-    ...loaded,
-    cluster: { ...loaded.cluster, vmidRule: await requireVmidRule(client, loaded) },
-  };
-  const students = selectMachines(facts, request);
+  const students = selectMachines(loaded, request);
+  // A node that was too slow to give its version must not escape the checks.
+  const scanned = loaded.nodes.flatMap(({ name, version }) => (version ? [[name, version] as const] : []));
+  const versions = new Map([...scanned, ...loaded.cluster.versions]);
+  const vmidRule = await requireVmidRule(client, students, versions);
+  const facts = { ...loaded, cluster: { ...loaded.cluster, versions, vmidRule } };
   const guests = await Promise.all(students.map((student) => readStudentGuest(context, classRow, student)));
   const bases = await Promise.all(
     findOlderBases(facts).map(
@@ -77,15 +78,26 @@ export async function loadResetPlan(
  * Reads the datacenter's rule for VMIDs, without which nobody knows whether a deleted guest can be made again. While the
  * guest exists, Proxmox says only that its VMID is in use.
  *
- * @throws {ClassError} `PRIVILEGE_MISSING` if Proxmox may have such a rule, and would hide it from the account.
+ * @param versions - The version of each node.
+ * @throws {ClassError} `PRIVILEGE_MISSING` or `RESET_BLOCKED` if Proxmox may have such a rule, and would hide it.
  */
-async function requireVmidRule(client: ProxmoxClient, { nodes }: ClassFacts): Promise<VmidRule | undefined> {
-  const known = nodes.flatMap(({ version }) => version ?? []);
-  const versions = [...known, (await getVersion(client)).version];
-  if (versions.some((version) => hasBehavior(version, 'nextIdFlags'))) {
+async function requireVmidRule(
+  client: ProxmoxClient,
+  machines: readonly MachineFacts[],
+  versions: ReadonlyMap<string, string>,
+): Promise<VmidRule | undefined> {
+  const { version } = await getVersion(client);
+  if (hasBehavior(version, 'nextIdFlags')) {
     const held = await readPrivileges(client, ['/']);
     const privileges = held.has(requiredTo.readCluster) ? [] : [requiredTo.readCluster];
     await assertNoneMissing(client, [{ path: '/', privileges }]);
+  } else {
+    // An older node omits an option with flags that it does not know (`parse_config` in pve-common).
+    const upgraded = machines.find(({ node }) => hasBehavior(versions.get(node) ?? version, 'nextIdFlags'));
+    if (upgraded) {
+      const reason = `Node ${upgraded.node} can forbid VMIDs, but the node that answers Template Hub runs Proxmox VE ${version}, which does not show whether it does. Upgrade that node, or list an upgraded one first in the cluster's "host".`;
+      throw createResetError(upgraded, reason);
+    }
   }
   return getVmidRule(client);
 }

@@ -139,6 +139,20 @@ test('a rule that appears after the plan stops the reset before it deletes', asy
   expect(removals.map(({ errorCode }) => errorCode)).toEqual(['VMID_FORBIDDEN', 'VMID_FORBIDDEN']);
 });
 
+test('a reset on an upgraded node is refused while the node that answers cannot show next-id', async () => {
+  const room = await openClassEnvironment({ nodes: 2, version: '9.2.11' });
+  onTestFinished(() => room.close());
+  const input = { name: 'Net', clusterId, sourceVmid: original, students: 2 };
+  const { id: classId } = await room.drive(room.classes.createClass(input));
+  const request = { classId, trigger: 'MUTATION' } as const;
+  await room.finish(room.classes.deployClass(request));
+  await room.simulator.control({ do: 'upgrade', version: '9.3.1', nodes: ['pve2'] });
+  const reset = () => room.finish(room.classes.resetStudents({ ...request, all: true }));
+  await expect(reset()).rejects.toMatchObject({ code: 'RESET_BLOCKED' });
+  await room.simulator.control({ do: 'upgrade', version: '9.3.1' });
+  expect(await reset()).toMatchObject({ outcome: 'SUCCEEDED' });
+});
+
 test('a deployment replaces a VM that someone deleted, although its VMID is used up', async () => {
   const lab = await openClass({ nextId: unique });
   await lab.delete(lab.findVmids(students)[0] ?? 0);
