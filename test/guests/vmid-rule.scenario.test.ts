@@ -143,7 +143,8 @@ test('a link goes on to the next block if only Proxmox knows that the first is u
   const options = { world: 'link', links: [labToEdge], nextId: 'enforce=1,unique=1,upper=10000' };
   const lab = await openNextIdLab({ ...options, usedVmids: listRange(9001, 999) });
   await lab.run();
-  expect(lab.findVmids(/^debian/, 'edge').map((vmid) => Math.floor(vmid / 1000))).toEqual([8]);
+  // A link copy avoids 9000, which the source has. That leaves it for the copy's replica.
+  expect(lab.findVmids(/^debian/, 'edge')).toEqual([8000, 9000]);
 });
 
 test('a repeated recovery under a new VMID makes no second original, and asks for no deletion', async () => {

@@ -7,7 +7,7 @@ afterEach(() => environment.close());
 
 describe('deploying a class of 30 students to 3 nodes', () => {
   it('spreads 30 linked clones evenly across the nodes', async () => {
-    environment = await openClassEnvironment({ storage: 'thin' });
+    environment = await openClassEnvironment({ storage: 'thin', version: '8.4.21' });
     const { classes, store } = environment;
     const created = await environment.drive(
       classes.createClass({

@@ -22,6 +22,7 @@ beforeAll(async () => {
       name: 'web',
       tags: 'linux;prod',
       storageNames: 'local,nas',
+      cloneStorageNames: 'local,nas',
       pool: 'a',
       osType: 'l26',
     },
