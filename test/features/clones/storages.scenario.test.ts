@@ -26,11 +26,9 @@ test.each([
       const ofOriginal = await clone(original);
       const ofReplica = Object.values(await clone(await findReplica())).flat();
       const answer = await ask();
-      // An independent clone of an original inherits only the creation time, which a container lacks.
-      const independent = kind === 'qemu' ? 'CURRENT' : 'UNLISTED';
-      expect(findPlace(answer, ofOriginal.full)).toBe(independent);
-      for (const guest of ofOriginal.linked)
-        expect(findPlace(answer, guest)).toBe(links === 'dependent' ? 'CURRENT' : independent);
+      // An independent clone of an original is recognized by the creation time that it inherits.
+      for (const guest of [ofOriginal.full, ...ofOriginal.linked])
+        expect(findPlace(answer, guest)).toBe('CURRENT');
       for (const guest of ofReplica) expect(findPlace(answer, guest)).toBe('CURRENT');
       expect(findPlace(answer, stranger)).toBe('UNLISTED');
       expect(listLinkedClones(answer)).toEqual(listDependencies(lab));
@@ -48,9 +46,15 @@ test.each([
 
     const { answer } = await cloneAndAsk();
     for (const guest of before.ofReplica) expect(findPlace(answer, guest)).toBe('PREVIOUS');
-    expect(findPlace(answer, before.ofOriginal.full)).toBe(kind === 'qemu' ? 'PREVIOUS' : 'UNLISTED');
+    expect(findPlace(answer, before.ofOriginal.full)).toBe('PREVIOUS');
   },
 );
+
+test('a full clone of a container without a creation time is not listed', async () => {
+  const { admin, original, ask } = await openSite({ kind: 'lxc', version: '9.2.11' });
+  const clone = await admin.makeFullClone(original, 'full');
+  expect(findPlace(await ask(), clone)).toBe('UNLISTED');
+});
 
 test("a clone stays with its image when its replica's VMID is reused for the next one", async () => {
   // A VMID is reused only when the range wraps around, which takes 10,000 copies by default.
