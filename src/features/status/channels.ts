@@ -2,7 +2,8 @@
 import type { ChannelMove } from '../../../prisma/types.ts';
 import { findPreviousVersion } from '../../domain/channel-history.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import { cliStep, createRemedy, mutationStep } from '../../domain/remedy.ts';
+import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
+import { getTemplateRole } from '../../domain/template-role.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';
 import { latestChannel } from '../families/index.ts';
 import {
@@ -55,7 +56,14 @@ export function addChannelProblems(facts: ChannelFacts, problems: readonly Probl
           outage.cause !== 'UNAVAILABLE' &&
           channel !== latestChannel &&
           findPreviousVersion(history, isUsable) !== undefined;
-        const problem = describeOutage(outage, { family: family.name, channel, version, canRollBack });
+        const changed = outage.cause === 'GONE' ? findChangedOriginal(version, evaluation) : undefined;
+        const problem = describeOutage(outage, {
+          family: family.name,
+          channel,
+          version,
+          canRollBack,
+          changed,
+        });
         const isLost =
           outage.cause === 'GONE' &&
           history.length > 0 &&
@@ -102,6 +110,24 @@ function describeStranded(family: Family): Problem {
 
 function isOriginal({ isReplica }: SnapshotTemplate): boolean {
   return !isReplica;
+}
+
+/**
+ * Finds the original that a version's replicas follow, but that the version has refused because it counts as other
+ * content: it was rebuilt, restored or resized, or its disks were moved.
+ */
+function findChangedOriginal(
+  version: Version | undefined,
+  { clusters }: Evaluation,
+): SnapshotTemplate | undefined {
+  return clusters
+    .flatMap(({ originals, carriers }) => {
+      const outdated = carriers.filter(
+        ({ versionId, state }) => versionId === version?.id && state === 'OUTDATED',
+      );
+      return originals.filter(({ vmid }) => outdated.some(({ sourceVmid }) => sourceVmid === vmid));
+    })
+    .find((row) => row.versionId === null && getTemplateRole(row) === 'original');
 }
 
 function indexFacts(facts: ChannelFacts, problems: readonly Problem[]) {
@@ -187,20 +213,40 @@ function isStuck({ versions }: Family, index: Index): boolean {
 
 const reasons = {
   REVOKED: 'was revoked',
-  GONE: 'has a deleted original',
+  GONE: 'has a deleted or changed original',
   UNAVAILABLE: 'has no usable template there',
 };
 
-function describeOutage(
-  { cause, ...location }: Outage,
-  {
-    family,
-    channel,
-    version,
-    canRollBack,
-  }: { family: string; channel: string; version?: Version; canRollBack: boolean },
-): Problem {
-  const reason = version ? `version ${version.name} ${reasons[cause]}` : 'no version is ready';
+interface OutageContext {
+  readonly family: string;
+  readonly channel: string;
+  readonly version?: Version;
+  readonly canRollBack: boolean;
+  /** See `findChangedOriginal`. */
+  readonly changed?: SnapshotTemplate;
+}
+
+function describeReason(cause: Outage['cause'], { version, changed }: OutageContext): string {
+  if (!version) return 'no version is ready';
+  if (!changed) return `version ${version.name} ${reasons[cause]}`;
+  const { name, vmid, clusterId } = changed;
+  return `the original of version ${version.name}, ${name} (${vmid} in ${clusterId}), was rebuilt, restored or resized, or its disks were moved`;
+}
+
+/** The forced promotion comes last, because nothing shows that a changed original still holds a good image. */
+function suggestForOutage({ family, channel, version, canRollBack, changed }: OutageContext): Remedy[] {
+  const first = canRollBack
+    ? createRemedy('Roll back', mutationStep('rollbackChannel', { family, channel }))
+    : createRemedy('See which versions are usable', cliStep('family', 'show', family));
+  if (!version || !changed || channel === latestChannel) return [first];
+  const promotion = cliStep('family', 'promote', family, version.name, channel, '--force');
+  const caution = `Clones of ${family}@${channel} get what ${changed.vmid} holds now`;
+  return [first, { ...createRemedy('If the original is good, promote it again', promotion), caution }];
+}
+
+function describeOutage({ cause, ...location }: Outage, context: OutageContext): Problem {
+  const { family, channel } = context;
+  const reason = describeReason(cause, context);
   const where = cause === 'UNAVAILABLE' ? ` on ${location.nodes.join(', ')}` : '';
   return createProblem(location, {
     kind: 'UNAVAILABLE',
@@ -211,10 +257,6 @@ function describeOutage(
     title: 'Channel cannot be cloned',
     message: `${family}@${channel} cannot be cloned${where} because ${reason}`,
     summary: `${family}@${channel} cannot be cloned${where && ' on some nodes'} because ${reason}`,
-    remedies: [
-      canRollBack
-        ? createRemedy('Roll back', mutationStep('rollbackChannel', { family, channel }))
-        : createRemedy('See which versions are usable', cliStep('family', 'show', family)),
-    ],
+    remedies: suggestForOutage(context),
   });
 }

@@ -199,6 +199,35 @@ test('a channel whose original was rebuilt is an error on the nodes without a re
   expect(await listErrors()).toMatchObject([{ code: 'CHANNEL_GONE', nodes: ['pve1'] }]);
 });
 
+test('the error names an original that has other content now, and offers to accept that content', async () => {
+  await change(200, { buildId: 'moved' });
+  await change(201, { state: 'OUTDATED' });
+  await reconcileFamilies({ store, clock });
+  const error = (await listProblems(store, clock)).find(({ code }) => code === 'CHANNEL_GONE');
+  expect(error?.message).toContain('deb-200 (200 in lab)');
+  expect(error?.message).not.toContain('deleted');
+  // Nothing proves that the content is still good, so the forced promotion does not come first.
+  expect(error?.remedies).toMatchObject([
+    { steps: [{ mutation: 'rollbackChannel' }] },
+    { steps: [{ args: ['family', 'promote', 'deb', '200', 'stable', '--force'] }] },
+  ]);
+  await service.promote({ ...stable, version: '200', force: true });
+  expect(await resolves('pve1')).toBe(true);
+});
+
+test.each([
+  ['another version', { name: 'deb-300' }, 'OUTDATED'],
+  ['an unrelated template', { name: 'tools' }, 'ORPHANED'],
+] as const)('no promotion is offered if %s has the VMID of the original', async (_title, other, state) => {
+  await change(200, { ...other, buildId: 'other' });
+  await change(201, { state });
+  await reconcileFamilies({ store, clock });
+  const errors = (await listProblems(store, clock)).filter(
+    ({ code, message }) => code === 'CHANNEL_GONE' && message.includes('deb@stable'),
+  );
+  expect(errors).toMatchObject([{ remedies: [{ steps: [{ mutation: 'rollbackChannel' }] }] }]);
+});
+
 test('a channel whose original exists only in another cluster is an error where its replicas remain', async () => {
   await store.prisma.cluster.create({ data: { id: 'edge', name: 'Edge', host: 'edge', status: 'ONLINE' } });
   await change(200, { clusterId: 'edge' });

@@ -1,6 +1,6 @@
 /** Tells the shared oracle what people have done that justifies a warning, and which builds that can keep from a node. */
 import type { Cause, Intent } from '../../../support/oracle/oracle.ts';
-import { lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
+import { isPeoples, lacksBridge, listNamesakes, mayBeRevoked, type Build } from './model.ts';
 import { readMarker, type HealthView } from './view.ts';
 import { intendedRules, linkEndpoint, mappedDevice, secondBridge, type Guest, type Rules } from './world.ts';
 
@@ -120,6 +120,7 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
     build.names.length > 1 || build.vmids.length > 1 || listNamesakes(model, build).length > 0;
   const isMovedAfterPromotion = build.hasMovedDisks && model.stableHistory.includes(build.image);
   const original = guests.find(({ id }) => id === build.originalId);
+  const copies = guests.filter((guest) => guest.image === build.image && !isPeoples(model, guest));
   const namesake = guests.find(
     ({ id, name }) =>
       name === original?.name && listNamesakes(model, build).some(({ originalId }) => originalId === id),
@@ -141,6 +142,12 @@ function listBuildCauses(build: Build, { model, guests }: HealthView): BuildCaus
     // A promoted original whose disks were moved looks like a rebuild. Its old copies stay until a forced promotion.
     ...when(isMovedAfterPromotion, { codes: ['FAMILY_WARNING'], mentions: [String(original?.vmid)] }),
     ...when(isMovedAfterPromotion && model.stable === build.image, { codes: ['STILL_WANTED'] }),
+    // Until then, a node that has no old copy cannot clone the channel. The error must name the original.
+    ...when(isMovedAfterPromotion && model.stable === build.image, {
+      codes: ['CHANNEL_GONE'],
+      mentions: [String(original?.vmid), 'moved'],
+      affects: (intent, node) => intent.build === build && !copies.some((copy) => copy.node === node),
+    }),
     // A revoked original whose disks were moved looks like another build of its version.
     ...when(mayBeRevoked(model, build.image), {
       codes: ['FAMILY_WARNING'],

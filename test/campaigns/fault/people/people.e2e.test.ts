@@ -60,6 +60,10 @@ test.each([
     'zfs operator-revoke:6 move-original-disks:24',
   ],
   ['a channel stays usable when the disks of its original are moved', 'move-original-disks:9'],
+  [
+    'an error names the moved original of a channel that its node cannot clone',
+    'zfs build run run move-original-disks:0 run',
+  ],
   ['a link follows a rename', 'source-build:ubuntu source-build:web source-rename:web:ubuntu'],
   ['a link reports a template that was copied by hand', 'source-build-and-copy:ubuntu source-build:ubuntu'],
   [
