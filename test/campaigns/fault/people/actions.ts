@@ -406,6 +406,7 @@ async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'
     build.graceFrom = clock.now();
     model.recovered.add(build.image);
   }
+  for (const id of model.adoptedOriginals.keys()) model.adoptedOriginals.set(id, clock.now());
   await hub.replaceDatabase(replacement);
   await session.scan();
 }

@@ -5,7 +5,7 @@ import { listSilentLookups, listUnreported } from './health.ts';
 import { checkRemoval, createModel, type Build } from './model.ts';
 import { listLastingProblems, listRefutedProblems } from './stale-problems.ts';
 import type { HealthView, Lookup, Problem } from './view.ts';
-import { alias, intendedRules, type Guest } from './world.ts';
+import { alias, dayMs, intendedRules, type Guest } from './world.ts';
 
 function guest(vmid: number, overrides: Partial<Guest> = {}): Guest {
   const identity = { clusterId: 'lab', id: `id-${vmid}`, vmid, type: 'qemu', node: 'pve2' } as const;
@@ -246,3 +246,24 @@ test.each([
     );
   },
 );
+
+test.each([
+  ['was adopted into the family and is retired', {}, true],
+  ['was not adopted', { isAdopted: false }, false],
+  ['was renamed out of the family', { name: 'adopted-9100' }, false],
+  ['is among the versions to keep', { name: 'debian-2.0.0-replica' }, false],
+  ['is in its grace period', { now: dayMs - 1 }, false],
+  ['has had no decision since the database was lost', { recovered: ['one'] }, false],
+])("whether a user's guest may be deleted if it %s", (_title, change, isSafe) => {
+  const defaults = { name: 'debian-1.0.0-replica', isAdopted: true, now: dayMs, recovered: [] };
+  const { name, isAdopted, now, recovered } = { ...defaults, ...change };
+  const restored = guest(9100, { name });
+  const builds: Build[] = [
+    { ...build, names: ['debian-1.0.0'], vmids: [9000], revoked: false },
+    { ...build, image: 'two', originalId: 'id-9001', names: ['debian-2.0.0'], vmids: [9001], revoked: false },
+  ];
+  const model = { ...createModel(), builds, foreign: new Set([restored.id]), recovered: new Set(recovered) };
+  if (isAdopted) model.adoptedOriginals.set(restored.id, 0);
+  const guests = [restored, guest(9000), guest(9001, { image: 'two' })];
+  expect(checkRemoval(restored, { model, guests, rules: intendedRules, now }) === undefined).toBe(isSafe);
+});

@@ -61,6 +61,11 @@ export interface Model {
   readonly abandoned: Set<string>;
   /** IDs of guests that a printed remedy, or a conversion by the administrator, gave a new role. Users' guests remain in `foreign`. */
   readonly adopted: Set<string>;
+  /**
+   * The users' guests that an administrator adopted with `--as-original`, by ID. The value is the earliest time at which
+   * a grace period can have started, in epoch milliseconds.
+   */
+  readonly adoptedOriginals: Map<string, number>;
   /** The image that `stable` was last promoted or rolled back to. */
   stable?: string;
   /** Every image that people pointed `stable` to, oldest first. */
@@ -98,6 +103,7 @@ export function createModel(): Model {
     beforeRestore: new Set(),
     abandoned: new Set(),
     adopted: new Set(),
+    adoptedOriginals: new Map(),
     awaitingApproval: new Set(),
     recovered: new Set(),
     serial: 0,
@@ -246,12 +252,42 @@ export function isKeepable(model: Model, guest: Guest): boolean {
   return isReplica && !isTampered(model, guest) && !mayBeRevoked(model, guest.image);
 }
 
+interface RemovalState {
+  readonly model: Model;
+  readonly rules: Rules;
+  readonly guests: readonly Guest[];
+  readonly now: number;
+}
+
+/**
+ * Returns why Template Hub must not delete a user's guest. One that was adopted as an original under a name that the
+ * family selects is a version, and is retired like any other.
+ */
+function checkForeignRemoval(guest: Guest, { model, guests, rules, now }: RemovalState): string | undefined {
+  const graceFrom = model.adoptedOriginals.get(guest.id);
+  const ownRank = rank({ names: [guest.name] });
+  if (graceFrom === undefined || ownRank === 0) return 'the guest belongs to a user';
+  if (model.recovered.size > 0) return 'nobody has decided since the database was replaced';
+  if (now < graceFrom + dayMs) return 'the grace period has not ended';
+  const servable = guests.filter(
+    (other) =>
+      other.template &&
+      other.clusterId === guest.clusterId &&
+      !model.foreign.has(other.id) &&
+      !isPreviousImage(other),
+  );
+  // `3.0.0-replica` is a prerelease of `3.0.0`.
+  const successors = model.builds
+    .filter((build) => rank(build) > ownRank || guest.name.startsWith(`${build.names[0]}-`))
+    .filter(({ revoked, image }) => !revoked && servable.some((other) => other.image === image));
+  const { keep } = model.awaitingApproval.size > 0 ? intendedRules : rules;
+  return successors.length >= keep ? undefined : 'no approved rule covers the adopted guest';
+}
+
 /** Returns the reason why Template Hub must not delete a guest, or undefined if only `UndoPromise` could forbid it. */
-export function checkRemoval(
-  guest: Guest,
-  { model, guests, rules, now }: { model: Model; rules: Rules; guests: readonly Guest[]; now: number },
-): string | undefined {
-  if (model.foreign.has(guest.id)) return 'the guest belongs to a user';
+export function checkRemoval(guest: Guest, state: RemovalState): string | undefined {
+  const { model, guests, rules, now } = state;
+  if (model.foreign.has(guest.id)) return checkForeignRemoval(guest, state);
   const build = findBuild(model, guest.image);
   if (!build || !guest.template) return undefined;
   const others = guests.filter(

@@ -83,6 +83,7 @@ async function paste(session: Session, command: string) {
 /** Runs a command with the real CLI, and records what the administrator thereby decided. */
 export async function execute(session: Session, command: string) {
   const { model, guests } = session;
+  const startedAt = session.clock.now();
   if (command.includes(' approve')) recordApproval(model);
   if (!command.includes('--cluster edge')) session.undo.noteRemoval(listRemovedVmids(command), session.disks);
   const restored = guests.find(
@@ -107,6 +108,7 @@ export async function execute(session: Session, command: string) {
   });
   model.recovering = undefined;
   if (adopted && outcome.code !== 0) model.adopted.delete(adopted.id);
+  else if (adopted && model.foreign.has(adopted.id)) model.adoptedOriginals.set(adopted.id, startedAt);
   for (const { id, config, image } of session.guests) {
     // A copy whose settings the command reset in place is intact again.
     const build = id === restored?.id ? findBuild(model, image) : undefined;
