@@ -91,6 +91,8 @@ function checkContents(): void {
 
 function checkGlobalInstallation(tarball: string): void {
   const prefix = join(scratch, 'global');
+  // npm does not create a prefix.
+  mkdirSync(join(prefix, 'lib'), { recursive: true });
   npmInstall('--global', '--prefix', prefix, tarball);
   assert.ok(run(join(prefix, 'bin', 'template-hub'), ['--version'], inProject()).includes(manifest.version));
 }
