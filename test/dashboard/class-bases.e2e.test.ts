@@ -24,6 +24,7 @@ test('a class with only a registered base is no draft, offers no deployment, and
   await page.getByRole('button', { name: 'More actions' }).click();
   expect(await page.locator('.action-menu').getByRole('button').allTextContents()).toEqual([
     'Edit class',
+    'Register base template',
     'Delete class',
   ]);
 

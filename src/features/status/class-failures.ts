@@ -1,5 +1,5 @@
 import type { ReplicationRun, ReplicationStep } from '../../../prisma/types.ts';
-import type { ProblemCode } from '../../domain/problem-codes.ts';
+import { isCode, type ProblemCode } from '../../domain/problem-codes.ts';
 import type { Database } from '../../store/database.ts';
 import { listBaseGaps, type EvaluatedBase } from '../placements/index.ts';
 import { suggestFix } from './explanations.ts';
@@ -21,6 +21,9 @@ const fixes: Readonly<Record<string, string>> = {
   POOL_NOT_FOUND: 'Create the pool in Proxmox, or create a new class with an existing pool',
 } satisfies Partial<Record<ProblemCode, string>>;
 
+/** A class's deletion never removes a guest that may be someone's own by now. */
+const unmanagedGuestFix = 'If the guest is not needed, delete it in Proxmox or ask an administrator to do so';
+
 /** The suggested action after a failure, keyed by error code or run kind. */
 const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
@@ -32,7 +35,8 @@ const nextActions: Readonly<Record<string, string>> = {
 } satisfies Partial<Record<ProblemCode | ReplicationRun['kind'], string>>;
 
 /**
- * Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs.
+ * Returns the causes of failure in the latest run of each class, keyed by class ID. Omits classes without runs, and
+ * those whose deletion has ended.
  *
  * @param readBases - A run that copied a base counts only for the gaps that it still has, because later replication
  *   runs fill gaps without belonging to the class. The status passes none, because it reports each gap by itself.
@@ -44,7 +48,7 @@ export async function readClassFailures(
 ): Promise<Map<number, ClassFailure[]>> {
   const latest = await replicationRun.groupBy({
     by: ['classId'],
-    where: { classId: { in: [...classIds] } },
+    where: { classId: { in: [...classIds] }, class: { state: { not: 'DELETED' } } },
     _max: { id: true },
   });
   const runs = await replicationRun.findMany({
@@ -91,20 +95,24 @@ function listCopyFailures(
   return isHealed ? [] : listFailures(run, open);
 }
 
-/** Groups the failures of a run by code, in step order. */
+/** Groups the failures of a run by code, in step order. Each guest that a deletion leaves for good is listed alone. */
 function listFailures(run: ReplicationRun, steps: readonly FailedStep[]): ClassFailure[] {
+  const isLeft = (code: string | null) => run.kind === 'CLASS_DELETE' && isCode(code, 'NOT_MANAGED');
+  const getFix = (code: string) =>
+    isLeft(code) ? unmanagedGuestFix : (fixes[code] ?? suggestFix({ code }, run.clusterId).label);
   const describe = (code: string, message: string | null | undefined, guests: string[]) => ({
     runId: run.id,
     code,
     message: message ?? code,
     guests,
-    remedy: `${fixes[code] ?? suggestFix({ code }, run.clusterId).label}, then ${nextActions[code] ?? nextActions[run.kind] ?? 'deploy the class again'}.`,
+    remedy: `${getFix(code)}, then ${nextActions[code] ?? nextActions[run.kind] ?? 'deploy the class again'}.`,
   });
   if (steps.length === 0)
     return run.errorCode === null ? [] : [describe(run.errorCode, run.errorMessage, [])];
-  return [...Map.groupBy(steps, ({ errorCode }) => errorCode ?? 'TASK_FAILED')].map(([code, group]) =>
+  const groups = Map.groupBy(steps, (step) => (isLeft(step.errorCode) ? step : step.errorCode));
+  return [...groups.values()].map((group) =>
     describe(
-      code,
+      group[0]?.errorCode ?? 'TASK_FAILED',
       group[0]?.errorMessage,
       group.map(({ name }) => name),
     ),

@@ -167,7 +167,10 @@ test.each([
 
   expect(plan.remove).toEqual([]);
   expect(plan.keep).toContainEqual(expect.objectContaining({ vmid: lab.vmid, reason }));
-  expect(plan.attempt.some(({ vmid }) => vmid === lab.vmid)).toBe(change === 'protected');
+  expect(plan.attempt.some(({ vmid }) => vmid === lab.vmid)).toBe(change !== 'attached');
+
+  await lab.run();
+  expect(lab.listWrites()).toEqual([]);
 });
 
 test.each<[string, string, Action]>([

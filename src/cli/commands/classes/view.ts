@@ -72,6 +72,7 @@ export const classFields = graphql(
       name
       teacher
       state
+      deletedAt
       owner
       teacherAccess
       dhcp
@@ -304,7 +305,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
   const reasons = classView.machines.flatMap(({ powerReason, ipAddressReason, ipAddressRemedy }) =>
     ipAddressRemedy ? `${ipAddressReason}: ${ipAddressRemedy}` : (powerReason ?? []),
   );
-  const missing = machines.length - countExisting(classView);
+  const missing = classView.deletedAt ? 0 : machines.length - countExisting(classView);
   const rows = [...bases, ...machines, ...leftoverRows(classView)];
   return [
     ...describeClasses([classView]).slice(0, 1),
@@ -351,6 +352,11 @@ function formatRevision(machine: Machine, classView: ClassView): Cell {
 function describeNextStep(classView: ClassView): Block[] {
   const { databaseId, state, revision, machines } = classView;
   const behind = machines.filter((machine) => isBehind(machine, classView)).length;
+  if (classView.deletedAt && state === 'DEGRADED')
+    return [
+      'The class was deleted, but some of its guests are left.',
+      `To remove what can go, run: template-hub class delete ${databaseId}`,
+    ];
   if (state === 'DRAFT')
     return [
       `To create all VMs, run: template-hub class deploy ${databaseId}`,

@@ -21,7 +21,15 @@ import { RunTable } from '../runs/runs.tsx';
 import { ClassSheet, type ClassAction } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
-import { classStateLabels, hasOnlyBaseCopies, isUndeployed, wasCreated } from './labels.ts';
+import {
+  hasOnlyBaseCopies,
+  isPartlyDeleted,
+  isUndeployed,
+  labelClassState,
+  wasCreated,
+  type ClassStatus,
+} from './labels.ts';
+import { RegisterBaseSheet } from './register-sheet.tsx';
 import './classes.css';
 import { Students, type ClassDialog } from './students.tsx';
 
@@ -50,7 +58,13 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
   const { databaseId, name, description, state, runs, baseTemplates } = classView;
   const [query, change] = useSearchParams();
   const [opened, open] = useState<ClassDialog>();
-  const canManage = canActAs('TEACHER') && classView.canManage && state !== 'DELETED';
+  const isPermitted = canActAs('TEACHER') && classView.canManage;
+  const canManage = isPermitted && classView.deletedAt === null;
+  const deleteAgain = isPermitted && isPartlyDeleted(classView) && (
+    <button type="button" class="danger" onClick={() => open({ kind: 'delete' })}>
+      Delete class again
+    </button>
+  );
   const dialog = opened ?? (query['deploy'] && canManage ? { kind: 'deploy' as const } : undefined);
   const nextStep = describeNextStep(classView);
   const close = () => {
@@ -63,14 +77,22 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
       <PageHeader
         title={name}
         breadcrumbs={[{ name: 'Classes', href: '/classes' }]}
-        badges={hasOnlyBaseCopies(classView) ? <span class="tag">No base</span> : <ClassTag state={state} />}
+        badges={
+          hasOnlyBaseCopies(classView) ? <span class="tag">No base</span> : <ClassTag status={classView} />
+        }
         description={description}
-        actions={canManage && <ClassActions classView={classView} open={open} />}
+        actions={canManage ? <ClassActions classView={classView} open={open} /> : deleteAgain}
       />
       {canActAs('TEACHER') && !classView.canManage && (
         <p class="notice">Only the owner of this class or an administrator can change it.</p>
       )}
       {canManage && nextStep && <p class="notice">{nextStep}</p>}
+      {isPartlyDeleted(classView) && (
+        <p class="notice warn">
+          This class was deleted, but some of its guests are left. Deleting it again removes what can go, and
+          says why the rest stays.
+        </p>
+      )}
       <Failures failures={classView.failures} />
       {!isTeacher.value && (
         <PageProblems filter={(problem) => isClassProblem(problem, databaseId, baseTemplates)} />
@@ -102,6 +124,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
 
 function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => void) {
   if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
+  if (dialog.kind === 'register') return <RegisterBaseSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'editStudent')
     return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
   return <ClassSheet classView={classView} action={dialog} onClose={close} />;
@@ -135,7 +158,11 @@ function describeNextStep(classView: ClassView): string | undefined {
 function ClassActions({ classView, open }: { classView: ClassView; open: (dialog: ClassDialog) => void }) {
   const edit = { label: 'Edit class', select: () => open({ kind: 'edit' }) };
   const remove = { label: 'Delete class', isDestructive: true, select: () => open({ kind: 'delete' }) };
-  if (isPortalClass(classView)) return <Menu label="More actions" items={[edit, remove]} />;
+  const register = canActAs('ADMIN') && {
+    label: 'Register base template',
+    select: () => open({ kind: 'register' }),
+  };
+  if (isPortalClass(classView)) return <Menu label="More actions" items={[edit, register, remove]} />;
   const isIncomplete = isUndeployed(classView) || classView.state === 'DEGRADED';
   const canPublish = classView.teacherMachine?.state === 'PRESENT';
   const isEarly = isPreparing(classView);
@@ -152,6 +179,7 @@ function ClassActions({ classView, open }: { classView: ClassView; open: (dialog
         items={[
           edit,
           !isIncomplete && { label: isEarly ? 'Deploy all VMs' : 'Recreate missing VMs', select: deploy },
+          register,
           remove,
         ]}
       />
@@ -167,13 +195,16 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
   const [first] = failures;
   if (!first) return null;
   // A step that failed because of its prerequisite only repeats that cause.
-  const causes = failures.filter(({ code }) => !isCode(code, 'SOURCE_STEP_FAILED') || failures.length === 1);
+  const isConsequence = (code: string) =>
+    isCode(code, 'SOURCE_STEP_FAILED') || isCode(code, 'PREDECESSOR_FAILED');
+  const causes = failures.filter(({ code }) => !isConsequence(code) || failures.length === 1);
   const failedGuests = new Set(failures.flatMap(({ guests }) => guests)).size;
   return (
     <div class="notice bad class-failure" role="alert">
       <strong>The last run failed{failedGuests > 0 && ` for ${pluralize(failedGuests, 'guest')}`}</strong>
-      {causes.map(({ code, message, remedy }) => (
-        <p key={code}>
+      {causes.map(({ guests, message, remedy }) => (
+        <p key={message}>
+          {guests.length === 1 && `${guests[0]}: `}
           {message}
           <br />
           {remedy}
@@ -258,7 +289,7 @@ function OtherGuests({ classView }: { classView: ClassView }) {
     ));
 }
 
-export function ClassTag({ state }: Pick<ClassView, 'state'>) {
-  const [label, tagClass] = classStateLabels[state];
+export function ClassTag({ status }: { status: ClassStatus }) {
+  const [label, tagClass] = labelClassState(status);
   return <span class={`tag ${tagClass}`}>{label}</span>;
 }

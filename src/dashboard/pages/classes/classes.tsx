@@ -8,7 +8,7 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useAllPages } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { ClassTag } from './class.tsx';
-import { classStateLabels } from './labels.ts';
+import { labelClassState } from './labels.ts';
 import { NewClass } from './new-class.tsx';
 
 const classesDocument = graphql(`
@@ -22,6 +22,7 @@ const classesDocument = graphql(`
         owner
         sourceName
         state
+        deletedAt
         createdAt
         cluster {
           clusterId
@@ -96,8 +97,8 @@ const columns: readonly Column<ClassRow>[] = [
   },
   {
     name: 'State',
-    value: ({ state }) => classStateLabels[state][0],
-    render: ({ state }) => <ClassTag state={state} />,
+    value: (row) => labelClassState(row)[0],
+    render: (row) => <ClassTag status={row} />,
   },
   { name: 'Teacher', value: ({ teacher, owner }) => teacher ?? owner },
   { name: 'Template', value: ({ sourceName }) => sourceName, isMinor: true },

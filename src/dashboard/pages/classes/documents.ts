@@ -28,6 +28,7 @@ export const classDocument = graphql(
         description
         teacher
         state
+        deletedAt
         pool
         tags
         nodes
@@ -234,6 +235,27 @@ export const removeDocument = graphql(
     }
   `,
   [classRunFields],
+);
+
+export const registerDocument = graphql(
+  `
+    mutation RegisterBase($input: RegisterClassTemplateInput!) {
+      payload: registerClassTemplate(input: $input) {
+        registration {
+          vmid
+          name
+          node
+        }
+        plan {
+          ...ClassPlan
+        }
+        run {
+          databaseId
+        }
+      }
+    }
+  `,
+  [classPlanFields],
 );
 
 export const updateClassDocument = graphql(`

@@ -4,9 +4,9 @@ import type { ClassView, Machine } from './documents.ts';
 export const nameAssignee = ({ role, assignedTo, number }: Machine) =>
   role === 'TEACHER' ? 'Teacher VM' : (assignedTo ?? `Student ${number ?? '?'}`);
 
-export const classStateLabels: Readonly<
-  Record<ClassView['state'], readonly [label: string, variant: string]>
-> = {
+type StateLabel = readonly [label: string, variant: string];
+
+const classStateLabels: Readonly<Record<ClassView['state'], StateLabel>> = {
   DRAFT: ['Draft', ''],
   BASES_ONLY: ['Bases only', ''],
   DEPLOYING: ['Deploying', 'busy'],
@@ -18,6 +18,15 @@ export const classStateLabels: Readonly<
   DELETING: ['Deleting', 'busy'],
   DELETED: ['Deleted', ''],
 };
+
+export type ClassStatus = Pick<ClassView, 'state' | 'deletedAt'>;
+
+/** Returns whether the deletion of a class has left guests. */
+export const isPartlyDeleted = ({ state, deletedAt }: ClassStatus) =>
+  deletedAt !== null && state === 'DEGRADED';
+
+export const labelClassState = (status: ClassStatus): StateLabel =>
+  isPartlyDeleted(status) ? ['Partly deleted', 'warn'] : classStateLabels[status.state];
 
 /** Returns whether Template Hub has created no VM for a class. */
 export const isUndeployed = ({ state }: ClassView) => state === 'DRAFT' || state === 'BASES_ONLY';

@@ -24,6 +24,7 @@ interface Row extends Machine, Partial<Omit<MachineStatus, 'id' | 'node'>> {
 export type ClassDialog =
   | ClassAction
   | { readonly kind: 'edit' }
+  | { readonly kind: 'register' }
   | { readonly kind: 'editStudent'; readonly student: Machine & { readonly number: number } };
 
 interface StudentsProps {

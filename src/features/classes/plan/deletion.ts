@@ -28,7 +28,8 @@ export type Removals = Pick<GuestPlan, 'remove' | 'attempt' | 'keep'>;
 
 const messages: Readonly<Partial<Record<RetainReason, string>>> = {
   NOT_MANAGED: 'Template Hub did not create the guest for this class',
-  NO_LONGER_MANAGED: 'the guest with this VMID is no longer managed by Template Hub',
+  NO_LONGER_MANAGED:
+    'its notes no longer say that Template Hub created it, or it was converted to or from a template',
   STILL_IN_USE: 'linked clones still depend on this base template',
   ALREADY_GONE: 'the guest no longer exists',
   NODE_OFFLINE: 'the node is unreachable; the guest will be removed when the node is back online',
@@ -36,6 +37,9 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
 
 /** If a guest is kept for one of these reasons, its removal is never attempted. */
 const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MANAGED', 'NO_LONGER_MANAGED', 'ALREADY_GONE']);
+
+/** A class is not gone while it has a guest that is no longer managed, so its run must fail for that guest. */
+const finalReasonsOfClass = finalReasons.difference(new Set(['NO_LONGER_MANAGED']));
 
 /** What becomes of the bases that outlast their class. */
 const keptBaseMessages: Readonly<Partial<Record<RetainReason, string>>> = {
@@ -50,7 +54,7 @@ const keptBaseMessages: Readonly<Partial<Record<RetainReason, string>>> = {
  * alone, such as a portal's student VMs. See `listHeldBases`.
  */
 export function planClassDeletion(facts: DeletionFacts): GuestPlan {
-  const plan = planDeletion(facts);
+  const plan = planDeletion(facts, finalReasonsOfClass);
   const plannedVmids = new Set([...plan.remove, ...plan.attempt].map(({ vmid }) => vmid));
   const held = facts.guests.filter(
     ({ blocker, children = [] }) => !blocker && children.some((child) => !plannedVmids.has(child)),
@@ -72,16 +76,18 @@ export function listHeldBases({ keep, attempt }: Removals): RetainedGuest[] {
 }
 
 /** Plans the removal of guests that a class no longer needs. */
-export function planDeletion({ guestKind, guests }: DeletionFacts): GuestPlan {
-  return { guestKind, detach: [], storages: [], create: [], ...planRemovals(guests), warnings: [] };
+export function planDeletion({ guestKind, guests }: DeletionFacts, final = finalReasons): GuestPlan {
+  return { guestKind, detach: [], storages: [], create: [], ...planRemovals(guests, final), warnings: [] };
 }
 
 /**
  * Plans the removal of guests, followed by their bases. A guest is removed only if it was created for the
  * class, still carries its lineage marker and has no blocker. A base is kept while a remaining guest depends
  * on it.
+ *
+ * @param final - The reasons for which a removal is not even attempted.
  */
-export function planRemovals(guests: readonly ClassGuest[]): Removals {
+export function planRemovals(guests: readonly ClassGuest[], final = finalReasons): Removals {
   const machines = guests.filter(({ role }) => role !== 'BASE').map(decideRemoval);
   const removable = machines.filter(({ reason }) => reason === undefined).map(({ guest }) => guest);
   const use = {
@@ -96,7 +102,7 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
       reason: reason ?? (isInUse(guest, use) ? ('STILL_IN_USE' as const) : undefined),
     }));
   const all = [...machines, ...bases];
-  const candidates = all.filter(({ reason }) => reason === undefined || !finalReasons.has(reason));
+  const candidates = all.filter(({ reason }) => reason === undefined || !final.has(reason));
   const blocked = candidates.filter(({ reason }) => reason !== undefined);
   const unblocked = candidates.filter(({ reason }) => reason === undefined);
   const candidateMachines = candidates.map(({ guest }) => guest).filter(({ role }) => role !== 'BASE');

@@ -199,6 +199,12 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),
+    deletedAt: t.expose('deletedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description:
+        'When the deletion of the class was accepted. While guests are left, the state is `DEGRADED`, and `failures` and `pendingRemovals` say why.',
+    }),
     cluster: t.relation('cluster', {
       nullable: true,
       description: 'Cluster that hosts the class.',
@@ -326,7 +332,8 @@ builder.prismaObjectFields('Class', (t) => ({
   failures: t.field({
     type: [ClassFailureRef],
     select: { id: true },
-    description: 'Causes of failure in the latest run, grouped by error code.',
+    description:
+      'Causes of failure in the latest run, grouped by error code. Each guest that `deleteClass` must leave (`NOT_MANAGED`) has an entry of its own.',
     resolve: ({ id }, _args, { loaders }) => loaders.classFailures.load(id),
   }),
   csv: t.string({
