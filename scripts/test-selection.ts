@@ -60,7 +60,7 @@ export const gateTests = {
   'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
   'the main path of each other feature': [
     'features/builds/templates.',
-    'features/classes/lifecycle.',
+    'features/classes/{lifecycle,unfinished-deletion}.',
     'features/clones/storages.',
     'features/families/{aliases,api}.',
     'features/links/transfers.',

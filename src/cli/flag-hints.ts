@@ -3,7 +3,7 @@ import type { CommandFailed } from './errors.ts';
 
 type Hints = Partial<Record<string, string>>;
 
-const baseHints: Hints = { baseVmid: 'A registered base template is chosen with --base <vmid>.' };
+const baseHints: Hints = { baseVmid: 'An image is chosen with --base <vmid>.' };
 
 /** The hints of each subcommand, keyed by the error code or the rejected input field. */
 const refusalHints: Partial<Record<string, Hints>> = {

@@ -27,7 +27,9 @@ import {
 import {
   findIncompleteGuests,
   readDeployedStates,
+  readImageSummaries,
   readRevisions,
+  type ImageSummary,
   type ClassStatus,
   type DeployedState,
   type IncompleteGuest,
@@ -156,6 +158,8 @@ export interface Loaders {
   readonly machineRevision: DataLoader<number, number | null>;
   /** Loads the database IDs of a class's current bases, by class ID. */
   readonly currentBaseIds: DataLoader<number, number[]>;
+  /** Loads which images a class's students have and can get, by class ID. */
+  readonly classImages: DataLoader<number, ImageSummary | undefined>;
   readonly deployedClassState: DataLoader<number, DeployedState>;
   readonly classFailures: DataLoader<number, ClassFailure[]>;
   readonly incompleteGuests: DataLoader<number, IncompleteGuest[]>;
@@ -235,13 +239,34 @@ export function createLoaders(options: LoaderOptions): Loaders {
         services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, EffectivePolicy>(),
       null,
     ),
+    ...createClassLoaders(options),
+    ...createFamilyLoaders(options),
+    runTitle: createLoader<number, string | null>((ids) => readRunTitles(store, ids), null),
+    runWait: createLoader<number, RunWait | null>(
+      async (ids) => services.jobs?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
+      null,
+    ),
+  };
+}
+
+function createClassLoaders(options: LoaderOptions) {
+  const { store, services } = options;
+  return {
     classStatus: createLoader<number, ClassStatus | undefined>(async (ids) => {
       const load = async (id: number) => [id, await services.classes?.readStatus(id)] as const;
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
     machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
     currentBaseIds: createLoader<number, number[]>((ids) => readCurrentBaseIds(store.prisma, ids), []),
-    deployedClassState: createLoader((ids) => readDeployedStates(store.prisma, ids), 'DRAFT'),
+    // A teacher's scope hides revocations. The keys are the IDs of classes that the caller has read.
+    classImages: createLoader<number, ImageSummary | undefined>(
+      (ids) => readImageSummaries((store.unscoped ?? store).prisma, ids),
+      undefined,
+    ),
+    deployedClassState: createLoader<number, DeployedState>(
+      (ids) => readDeployedStates(store.prisma, ids),
+      'DRAFT',
+    ),
     classFailures: createLoader<number, ClassFailure[]>(
       (ids) => readClassFailures(store.prisma, ids, () => readAllBases(options)),
       [],
@@ -249,12 +274,6 @@ export function createLoaders(options: LoaderOptions): Loaders {
     incompleteGuests: createLoader<number, IncompleteGuest[]>(
       async (ids) => Map.groupBy(await findIncompleteGuests(store.prisma, ...ids), ({ classId }) => classId),
       [],
-    ),
-    ...createFamilyLoaders(options),
-    runTitle: createLoader<number, string | null>((ids) => readRunTitles(store, ids), null),
-    runWait: createLoader<number, RunWait | null>(
-      async (ids) => services.jobs?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
-      null,
     ),
   };
 }

@@ -80,16 +80,17 @@ async function assertSameRole({ store }: StepContext, step: StepRow): Promise<vo
   throw outdatedPlan(step, 'SOURCE_CHANGED', `Template ${vmid} left its class, or the class was deleted`);
 }
 
-/** Checks that no scan since the plan has found a student's source to be a copy that differs from its base. */
+/** Checks that no scan since the plan has found a student's source to be a copy that differs from its base, or a damaged kept copy. */
 async function assertNotWithdrawn({ store }: StepContext, step: StepRow): Promise<void> {
   const { clusterId, sourceVmid: vmid } = step;
+  const isKept = readCloneState(step).recipe.image?.kind === 'KEPT';
   const withdrawn = await store.prisma.template.count({
     where: {
       clusterId,
       vmid,
       isBaseCopy: true,
       state: { not: 'MISSING' },
-      NOT: { state: 'PRESENT', integrity: 'VERIFIED' },
+      NOT: isKept ? whereKeptCopy : { state: 'PRESENT', integrity: 'VERIFIED' },
     },
   });
   if (withdrawn > 0)
@@ -245,11 +246,13 @@ async function isUnmodified(
   const { prisma } = context.store;
   const { address, config, marker } = guest;
   if (!hasExpectedContent(step, guest)) return false;
+  // The state of a class base only says what became of its original.
+  const state = marker.kind === 'class-base' && step.kind !== 'REPLICA' ? whereKeptCopy.state : 'PRESENT';
   const row = await prisma.template.findFirst({
     where: {
       clusterId: step.clusterId,
       vmid: address.vmid,
-      ...(step.kind === 'RECOVER' ? whereKeptCopy : { state: 'PRESENT', integrity: 'VERIFIED' }),
+      ...(step.kind === 'RECOVER' ? whereKeptCopy : { state, integrity: 'VERIFIED' }),
       passwordChangedAt: null,
     },
   });

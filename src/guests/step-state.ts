@@ -2,6 +2,7 @@
  * The JSON in the `parameters` column of clone and update steps. Stored steps use these keys, so do not rename them.
  */
 import { z } from 'zod';
+import { classImageSchema } from '../domain/class-image.ts';
 import { vmidSchema } from '../domain/vmid.ts';
 import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
 
@@ -96,6 +97,8 @@ export const cloneOptionsSchema = z.object({
   vmid: vmidSchema.optional(),
   /** Number of the student for whom the guest is created. */
   student: z.int().optional(),
+  /** The image that a student, or a base that a class makes, gets. */
+  image: classImageSchema.optional(),
   /** Keys (see `getStorageKey`) of the storages used by the copy. Used to limit concurrency per storage. */
   storages: z.array(z.string()).default([]),
   /** The tokens that identify this step's prerequisites: steps in the same run that must be DONE first. */

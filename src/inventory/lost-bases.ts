@@ -3,6 +3,7 @@
  * loss for long: the next template with that VMID takes over the base's row, and shared storage has no copies.
  */
 import { z } from 'zod';
+import { formatClassImage, isSameImage, parseClassImage, type ClassImage } from '../domain/class-image.ts';
 import type { Database } from '../store/database.ts';
 import type { TemplateRow } from './template-rows.ts';
 
@@ -10,6 +11,8 @@ const lostBaseSchema = z.object({
   clusterId: z.string().nullable(),
   vmid: z.int(),
   name: z.string(),
+  /** When it was discovered, in epoch milliseconds. */
+  since: z.number().optional(),
   sourceVmid: z.int().nullable(),
   /** Whether it had a standing order. */
   replicate: z.boolean(),
@@ -25,6 +28,42 @@ export const lostBaseSettingsSchema = z.looseObject({ lostBase: lostBaseSchema.n
 /** Returns whether a row describes a base that was registered, rather than a copy or a base that a deployment made. */
 export function isRegisteredBase({ isClassTemplate, isBaseCopy, replicate, copiedAt }: TemplateRow): boolean {
   return isClassTemplate && !isBaseCopy && (replicate || copiedAt === null);
+}
+
+/** Returns the image of the students who get a registered base. */
+export function toBaseImage(row: TemplateRow): ClassImage & { kind: 'BASE' } {
+  const { vmid, name, generation, discoveredAt, createdAt } = row;
+  return { kind: 'BASE', vmid, since: (discoveredAt ?? createdAt).getTime(), name, generation };
+}
+
+/** Returns the base that a class has lost last. If its settings have no record, its missing bases may still show one. */
+export function findLostBase(
+  { settings }: { settings: string },
+  rows: readonly TemplateRow[],
+): LostBase | undefined {
+  const { lostBase } = lostBaseSettingsSchema.parse(JSON.parse(settings));
+  if (lostBase !== undefined) return lostBase ?? undefined;
+  return rows
+    .filter(isRegisteredBase)
+    .flatMap((row) => (row.missingSince && !row.imported ? { ...row, at: row.missingSince.getTime() } : []))
+    .sort((a, b) => b.at - a.at)[0];
+}
+
+/** Records a loss. The base's students remember its last name, because only a newer base of that name may replace it. */
+export async function recordLostBase(
+  database: Pick<Database, 'class' | 'classMachine'>,
+  row: TemplateRow,
+  at: number,
+): Promise<void> {
+  if (row.classId === null) return;
+  const lost = toBaseImage(row);
+  await saveLostBase(database, row.classId, { ...row, since: lost.since, at });
+  for (const machine of await database.classMachine.findMany({ where: { classId: row.classId } })) {
+    const image = parseClassImage(machine.image);
+    if (image?.kind !== 'BASE' || !isSameImage(image, lost) || image.name === lost.name) continue;
+    const data = { image: formatClassImage({ ...image, name: lost.name }) };
+    await database.classMachine.updateMany({ where: { id: machine.id, image: machine.image }, data });
+  }
 }
 
 /** Returns whether a scan's changes take a registered base from its class, or end its standing order. */

@@ -33,7 +33,7 @@ test('a class with only a registered base is no draft, offers no deployment, and
   expect(await page.locator('.notice a[href$="/classes/2"]').allInnerTexts()).toEqual(['Networks']);
 });
 
-test('resetting all students of a class with two bases asks for one, as does adding a student once theirs is gone', async () => {
+test('a reset keeps the students’ base unless another is chosen, and adding a student asks once theirs is gone', async () => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());
   const mutate = async (name: string, input: string) => {
@@ -62,8 +62,7 @@ test('resetting all students of a class with two bases asks for one, as does add
   await page.getByRole('button', { name: 'Reset all students' }).click();
   const dialog = page.getByRole('dialog');
   const reset = dialog.getByRole('button', { name: 'Reset 2 VMs' });
-  await dialog.getByText('several base templates').waitFor();
-  expect(await reset.isDisabled()).toBe(true);
+  await dialog.getByText(/cloned from .* \(112\)/).waitFor();
   await dialog.getByLabel('Base template').selectOption('week-2 (150)');
   await dialog.getByText('cloned from week-2 (150)').waitFor();
   await reset.click();
@@ -77,8 +76,8 @@ test('resetting all students of a class with two bases asks for one, as does add
   await demo.simulator.control({ do: 'broadcast', cluster: 'alpha' });
   await page.getByRole('button', { name: 'Add students' }).click();
   await dialog.getByRole('textbox').first().fill('1');
-  await dialog.getByText('week-2 is no longer available').waitFor();
-  await expect.poll(() => dialog.getByLabel('Base template').locator('option').count()).toBe(2);
+  await dialog.getByText('week-2 (150), is no longer available').waitFor();
+  await expect.poll(() => dialog.getByLabel('Base template').locator('option').count()).toBe(3);
   await dialog.getByLabel('Base template').selectOption('112');
   await dialog.getByText(/cloned from .* \(112\)/).waitFor();
 });

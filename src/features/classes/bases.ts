@@ -76,7 +76,7 @@ export async function findClassesWithRegisteredBases(
 }
 
 /** Returns whether a step created this base, rather than an earlier guest with its VMID. */
-function isCreatedBy(base: TemplateRow, step: StepRow): boolean {
+export function isCreatedBy(base: TemplateRow, step: StepRow): boolean {
   if (step.clusterId !== base.clusterId || step.vmid !== base.vmid) return false;
   // No scan has read the guest since the step wrote its row.
   if (base.generation === null || base.identity === null) return true;

@@ -1,28 +1,31 @@
+import { getImageKey } from '../../domain/class-image.ts';
 import { readFormerVmids, readReservedVmids } from '../../guests/index.ts';
-import { findCloneBlocker, readAvailability } from '../../inventory/cloneable.ts';
+import { readAvailability, readRevocations } from '../../inventory/cloneable.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
-import { findMatchingBase } from '../../inventory/lineage/base-copies.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy, expandAlias } from '../placements/index.ts';
-import { findManagedBaseVmids, readDeployableBases } from './bases.ts';
+import { readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
+import { describeBases, describeHistory, readBaseRecords } from './image-loader.ts';
 import { findTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
 import { parseClassSettings, splitList } from './model.ts';
 import { inspectPendingRemovals } from './pending-removals.ts';
-import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
+import { toImageFacts } from './plan/bases.ts';
+import type { ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
+import { listOffers } from './plan/images.ts';
 import { listNodeStorages } from './plan/storage.ts';
 import {
   assertSameSource,
+  readBaseSource,
   readFallbackSource,
   readPublishedSource,
   readSource,
   selectCloneable,
 } from './source.ts';
-import { readStudentBases } from './student-bases.ts';
 import { readOtherRanges } from './vmid-reservations.ts';
 
 /**
@@ -59,7 +62,11 @@ export async function loadClassFacts(
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
   const isPendingRemoval = ({ vmid }: { vmid: number }) =>
     pendingRemovals.some((guest) => guest.vmid === vmid);
-  return {
+  const records = await readBaseRecords(prisma, [classRow.id]);
+  const bases = describeBases(classRow, records, await readAvailability(prisma, clusterId));
+  // Read anew, because the scan may have noticed a lost base. The preview of a new class has no row.
+  const stored = await prisma.class.findUnique({ where: { id: classRow.id } });
+  const facts: ClassFacts = {
     policy,
     spec: toClassSpec(classRow),
     source,
@@ -82,46 +89,68 @@ export async function loadClassFacts(
     templateNames: await readTemplateNames(context, clusterId, nodes),
     reservedVmids: listReservedVmids(machines),
     teacher: findTeacher(machines),
-    bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
-    ...(await readStudentBases(prisma, classRow.id, listStudents(machines))),
+    bases: bases.filter((base) => !isPendingRemoval(base)),
+    students: listStudents(machines),
+    history: describeHistory(stored ?? classRow, records, machines),
     roster: machines.flatMap(({ number, assignedTo, proxmoxUser }) =>
       number === null ? [] : { number, assignedTo, proxmoxUser },
     ),
     pendingRemovals,
   };
+  return { ...facts, earlierSources: await readEarlierSources(prisma, client, classRow, facts) };
 }
 
-/** Reads the latest publication, or the original. If the original is missing or unusable, reads one of the bases. */
+/**
+ * Reads the latest publication, or the original if the class has none or has lost its bases. If the original is missing
+ * or unusable, reads one of the bases.
+ */
 async function readClassSource(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,
   { copyFrom, ...classRow }: DeployableClass & { copyFrom: 'any' | 'originals' },
 ): Promise<SourceFacts> {
-  const bases = await readDeployableBases(prisma, classRow);
+  const { clusterId, sourceVmid: vmid } = classRow;
+  const bases = await readBases(prisma, classRow);
+  const intact = bases.filter(({ integrity }) => integrity !== 'DISK_MISSING');
+  const cloneable = selectCloneable(intact, await readAvailability(prisma, clusterId));
   const { publication: generation } = parseClassSettings(classRow);
-  if (generation !== undefined) {
-    const cloneable = selectCloneable(bases, await readAvailability(prisma, classRow.clusterId));
-    return readPublishedSource(client, { vmid: classRow.sourceVmid, generation, cloneable });
-  }
-  // A base is orphaned if an unrelated template has taken the VMID of its original.
-  const orphan = bases.find(
-    ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === classRow.sourceVmid,
-  );
-  if (orphan) return readFallbackSource(client, orphan);
-  if (bases.length === 0) await assertSameSource(prisma, classRow);
+  if (generation !== undefined && intact.some(({ sourceGeneration }) => sourceGeneration === generation))
+    return readPublishedSource(client, { vmid, generation, cloneable });
   try {
-    return await readSource(prisma, client, {
-      clusterId: classRow.clusterId,
-      vmid: classRow.sourceVmid,
-      copyFrom,
-    });
+    await assertSameSource(prisma, classRow, bases);
+    return await readSource(prisma, client, { clusterId, vmid, copyFrom });
   } catch (error) {
-    const [base] = bases;
-    const isUnavailable =
-      error instanceof ClassError && ['SOURCE_NOT_FOUND', 'SOURCE_NOT_USABLE'].includes(error.code);
-    if (!isUnavailable || base === undefined) throw error;
+    const base = cloneable[0] ?? bases[0];
+    if (!(error instanceof ClassError) || base === undefined) throw error;
     return readFallbackSource(client, base);
   }
+}
+
+/** Reads the sources of the images that only the class's own bases still have. A revoked build is not copied. */
+async function readEarlierSources(
+  database: Database,
+  client: ProxmoxClient,
+  classRow: DeployableClass,
+  facts: ClassFacts,
+): Promise<Map<string, SourceFacts>> {
+  const sources = new Map<string, SourceFacts>();
+  if (facts.source.gone || facts.source.publication) return sources;
+  const earlier = listOffers(toImageFacts(facts)).filter(
+    ({ image, vmid }) => !('vmid' in image) && vmid !== classRow.sourceVmid,
+  );
+  if (earlier.length === 0) return sources;
+  const rows = await readBases(database, classRow);
+  const isRevoked = await readRevocations(database, rows);
+  const usable = selectCloneable(rows, await readAvailability(database, classRow.clusterId)).filter(
+    (row) => row.integrity === 'VERIFIED' && !isRevoked(row),
+  );
+  for (const { image, holders } of earlier) {
+    const bases = usable.filter((row) => holders.some(({ vmid }) => vmid === row.vmid));
+    const generation = image.generation ?? '';
+    const source = await readBaseSource(client, { vmid: classRow.sourceVmid, generation, bases });
+    if (source) sources.set(getImageKey(image), source);
+  }
+  return sources;
 }
 
 /** Returns the names by which tools can select a template on these nodes, including aliases that have no holder yet. */
@@ -153,30 +182,6 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
     allowFullClones,
     dhcp,
   };
-}
-
-async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
-  const rows = await readDeployableBases(database, classRow);
-  const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  const availability = await readAvailability(database, classRow.clusterId);
-  const nodeNames = availability.nodes.map(({ name }) => name);
-  return rows.map((row) => {
-    const base = findMatchingBase(row, rows);
-    const nodes = nodeNames.filter((node) => !findCloneBlocker(row, node, availability));
-    return {
-      vmid: row.vmid,
-      node: row.node,
-      name: row.name,
-      generation: row.generation ?? undefined,
-      // A copy is as current as its base, and stays for the clients that clone it.
-      sourceGeneration: base?.sourceGeneration ?? undefined,
-      removable: managedVmids.has(row.vmid) && !row.isBaseCopy,
-      damaged: row.integrity === 'DISK_MISSING',
-      order: base?.replicate
-        ? { baseVmid: base.vmid, discoveredAt: base.discoveredAt?.getTime() ?? 0, nodes }
-        : undefined,
-    };
-  });
 }
 
 /** Returns the nodes of a cluster and their storages as of the last scan. */

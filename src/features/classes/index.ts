@@ -14,6 +14,7 @@ export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
 export { savePreservedSettings } from './handlers/student-phases.ts';
+export { readImageSummaries } from './image-loader.ts';
 export {
   createClassSchema,
   parseClassInput,
@@ -28,6 +29,7 @@ export type { PowerResult } from './operations/power.ts';
 export type { ClassTemplateRegistration, RegistrationResult } from './operations/registration.ts';
 export { checkClassRetry, type ClassResult } from './operations/submission.ts';
 export { assertNotRestored } from './pending-removals.ts';
+export type { ImageChoice, ImageSummary } from './plan/image-summary.ts';
 export type {
   ClassPlan,
   IncompleteGuest,

@@ -1,3 +1,4 @@
+import { parseClassImage } from '../../domain/class-image.ts';
 import { readMarkedClass, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
 import { isMarkedFor } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -174,10 +175,21 @@ export async function isCreatedGuest(
 
 /** Returns the student guests that the database records as existing. */
 export function listStudents(machines: readonly MachineRow[]): StudentFacts[] {
-  return machines.filter(machineExists).flatMap(({ role, number, vmid, node, name, baseVmid, managed }) => {
+  return machines.filter(machineExists).flatMap((row) => {
+    const { role, number, vmid, node, name, baseVmid, managed } = row;
     if (role !== 'STUDENT' || number === null || vmid === null || node === null) return [];
-    return [{ number, vmid, node, name: name ?? String(vmid), baseVmid: baseVmid ?? undefined, managed }];
+    const image = parseClassImage(row.image);
+    return [
+      { number, vmid, node, name: name ?? String(vmid), baseVmid: baseVmid ?? undefined, managed, image },
+    ];
   });
+}
+
+/** Returns the rows of the students who have no guest. */
+export function listAbsentStudents(machines: readonly MachineRow[]): (MachineRow & { number: number })[] {
+  return machines.flatMap((row) =>
+    row.number === null || machineExists(row) ? [] : { ...row, number: row.number },
+  );
 }
 
 /** Returns the VMIDs reserved for students without a guest, by student number. */

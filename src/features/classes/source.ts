@@ -13,6 +13,7 @@ import {
   wasCopyReopened,
 } from '../../inventory/lineage/generation.ts';
 import { parseProfile, readProfile } from '../../inventory/lineage/profile.ts';
+import { isPublished } from '../../inventory/lineage/publication.ts';
 import { findStandInBlocker } from '../../inventory/lineage/successors.ts';
 import { readGeneration } from '../../inventory/moves/evidence.ts';
 import { readSettings } from '../../inventory/settings.ts';
@@ -25,7 +26,7 @@ import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts
 import type { Database } from '../../store/database.ts';
 import type { DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
-import type { TemplateRow } from './model.ts';
+import type { ClassRow, TemplateRow } from './model.ts';
 import { listStaticAddresses } from './plan/addresses.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
 import { findLogin } from './plan/login.ts';
@@ -83,23 +84,37 @@ export async function findUsableOriginal(
 }
 
 /**
- * Checks that a class's source VMID still refers to the build that was chosen, or to one that can stand in for it.
- * A class without a stored profile compares names.
- *
- * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
+ * Returns whether the template with a class's source VMID is the build that was chosen, or one that can stand in for it.
+ * The class's bases show that, because they are orphaned once an unrelated template has taken the VMID. Without a base,
+ * the stored profile decides, or else the name.
  */
-export async function assertSameSource(
-  database: Pick<Database, 'template' | 'revokedBuild'>,
-  { clusterId, sourceVmid: vmid, sourceName, sourceBuildId, sourceProfile }: DeployableClass,
-): Promise<void> {
-  if (sourceBuildId === null) return;
-  const row = await findOriginal(database, { clusterId, vmid });
-  if (row.buildId === sourceBuildId) return;
+export function isSameSource(
+  { sourceName, sourceBuildId, sourceProfile }: ClassRow,
+  row: TemplateRow,
+  bases: readonly TemplateRow[],
+): boolean {
+  const own = bases.filter(
+    (base) =>
+      base.sourceVmid === row.vmid && base.state !== 'MISSING' && !base.isBaseCopy && !isPublished(base),
+  );
+  if (own.length > 0) return own.every(({ state }) => state !== 'ORPHANED');
+  if (sourceBuildId === null || row.buildId === sourceBuildId) return true;
   const chosen = parseProfile(sourceProfile);
   // `findUsableOriginal` explains why a template cannot be cloned, and a class needs no selection by the policy.
   const candidate = { ...readProfile(row), isTrusted: true, hasMissingDisk: false, isSelected: true };
-  if (chosen ? !findStandInBlocker(candidate, chosen, false) : row.name === sourceName) return;
-  const other = candidate.pool ? `${row.name} in pool ${candidate.pool}` : row.name;
+  return chosen ? !findStandInBlocker(candidate, chosen, false) : row.name === sourceName;
+}
+
+/** @throws {ClassError} `SOURCE_NOT_FOUND` unless `isSameSource`, and the errors of `findOriginal` */
+export async function assertSameSource(
+  database: Pick<Database, 'template'>,
+  classRow: DeployableClass,
+  bases: readonly TemplateRow[],
+): Promise<void> {
+  const { clusterId, sourceVmid: vmid, sourceName } = classRow;
+  const row = await findOriginal(database, { clusterId, vmid });
+  if (isSameSource(classRow, row, bases)) return;
+  const other = row.pool ? `${row.name} in pool ${row.pool}` : row.name;
   const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${other}. Restore the template or create a new class.`;
   throw new ClassError('SOURCE_NOT_FOUND', message, { field: ['sourceVmid'] });
 }
@@ -116,15 +131,16 @@ export async function readSource(
   const original = await findUsableOriginal(database, address);
   const availability = await readAvailability(database, address.clusterId);
   const blocker = findCloneBlocker(original, original.node, availability);
-  if (copyFrom === 'originals') return { ...(await describeTemplate(client, original)), blocker };
+  const reopenedAt = original.reopenedAt?.getTime();
+  if (copyFrom === 'originals') return { ...(await describeTemplate(client, original)), reopenedAt, blocker };
   const substituted =
     blocker && (await readSubstitute(database, client, { ...original, ...address }, availability));
-  if (substituted) return substituted;
+  if (substituted) return { ...substituted, reopenedAt };
   const facts = await describeTemplate(client, original);
   const replicas = (await findReplicas(database, address, facts.generation)).filter(
     (row) => !findCloneBlocker(row, row.node, availability),
   );
-  return { ...facts, blocker, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
+  return { ...facts, reopenedAt, blocker, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
 }
 
 /** Returns the templates that can be cloned on their own node, and whose node answers, so that a plan can read them. */
@@ -190,19 +206,30 @@ export async function readPublishedSource(
   const bases = cloneable.filter(
     (row) => row.sourceGeneration === generation && row.integrity !== 'DISK_MISSING',
   );
+  const source = await readBaseSource(client, { vmid, generation, bases });
+  if (source) return { ...source, publication: 'EXISTING' };
+  const message = `No base template of the latest publication is available. Bring its node and storage back online, or publish the class again.`;
+  throw new ClassError('SOURCE_NOT_FOUND', message);
+}
+
+/**
+ * Describes bases with one image as the source of further bases. Returns undefined if there are none.
+ *
+ * @param image.vmid - The class's original, which the new bases name as their source.
+ */
+export async function readBaseSource(
+  client: ProxmoxClient,
+  { vmid, generation, bases }: { vmid: number; generation: string; bases: readonly PlacedRow[] },
+): Promise<SourceFacts | undefined> {
   const verified = bases.filter(({ integrity }) => integrity === 'VERIFIED');
   const first = verified[0] ?? bases[0];
-  if (first === undefined) {
-    const message = `No base template of the latest publication is available. Bring its node and storage back online, or publish the class again.`;
-    throw new ClassError('SOURCE_NOT_FOUND', message);
-  }
+  if (first === undefined) return undefined;
   return {
     ...(await describeTemplate(client, first)),
     vmid,
     generation,
     replicas: verified.map((row) => toReplica(row, generation)),
     substitute: toReplica(first, generation),
-    publication: 'EXISTING',
   };
 }
 

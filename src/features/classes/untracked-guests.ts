@@ -1,8 +1,10 @@
+import { formatClassImage } from '../../domain/class-image.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import {
   inspectVmid,
   markForRemoval,
   readClaimedVmids,
+  readCloneState,
   recordDiscovery,
   reportLeftover,
   type LeftoverIdentity,
@@ -133,9 +135,12 @@ async function adopt(
   const { name, kind } = step ?? {};
   const classId = step?.classId ?? 0;
   const baseVmid = kind === 'CLASS_STUDENT' ? marker.source : null;
+  // The backup may be older than the student's last VM.
+  const made = await database.replicationStep.findUnique({ where: { token: marker.token } });
+  const image = formatClassImage(made ? readCloneState(made).recipe.image : undefined);
   const { count } = await database.classMachine.updateMany({
     where: { classId, name, OR: [{ vmid: null }, { state: 'MISSING' }] },
-    data: { clusterId, vmid, node, state: 'PRESENT', managed: true, baseVmid },
+    data: { clusterId, vmid, node, state: 'PRESENT', managed: true, baseVmid, image, plannedImage: null },
   });
   const state = await computeClassState(database, classId);
   if (state === 'READY')

@@ -10,7 +10,7 @@ import { cliStep, createRemedy, type Remedy, type RemedyStep } from '../../domai
 import { getBaseImageKey, isIntactCopy } from '../../inventory/images.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { isPublished } from '../../inventory/lineage/publication.ts';
-import { isRegisteredBase, lostBaseSettingsSchema, type LostBase } from '../../inventory/lost-bases.ts';
+import { findLostBase, isRegisteredBase, type LostBase } from '../../inventory/lost-bases.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { isWaitingSince, waitingPeriodMs } from '../../inventory/waiting-period.ts';
@@ -65,14 +65,13 @@ interface Facts {
   readonly revoked: ReadonlySet<string>;
 }
 
-const settingsSchema = lostBaseSettingsSchema.extend({ publication: z.string().optional() });
+const settingsSchema = z.object({ publication: z.string().optional() });
 
 /** Warns of a live class that has had no usable registered base for two hours. `rows` include its missing bases. */
 function describeMissingBase(owner: Class, rows: readonly TemplateRow[], facts: Facts): Problem | undefined {
   const registered = rows.filter(isRegisteredBase);
-  const { publication, lostBase = findDeletedBase(registered) } = settingsSchema.parse(
-    JSON.parse(owner.settings),
-  );
+  const { publication } = settingsSchema.parse(JSON.parse(owner.settings));
+  const lostBase = findLostBase(owner, registered);
   // A base with a marker keeps its role when it returns, but not its standing order.
   const hasLostOrder = (row: TemplateRow) =>
     row.vmid === lostBase?.vmid && lostBase.replicate && !row.replicate;
@@ -102,13 +101,6 @@ function describeMissingBase(owner: Class, rows: readonly TemplateRow[], facts: 
     remedies: [remedy, createRemedy('If the class has ended, delete it')],
   });
   return { ...problem, nodes: [], templateName: base.name };
-}
-
-/** Finds the last loss of a class whose settings have no record, as far as the rows still show it. */
-function findDeletedBase(registered: readonly TemplateRow[]): LostBase | undefined {
-  return registered
-    .flatMap((row) => (row.missingSince && !row.imported ? { ...row, at: row.missingSince.getTime() } : []))
-    .sort((a, b) => b.at - a.at)[0];
 }
 
 /** Returns undefined unless the template that has a lost base's VMID is the same machine, or has the same name. */
@@ -225,7 +217,7 @@ function describeOrphans(first: TemplateRow, copies: readonly TemplateRow[]): Pr
   const use =
     best &&
     createRemedy(
-      `To use it, make a full clone of ${best.vmid}, convert the clone to a template, and register it for a class at once`,
+      `To use it, choose ${best.vmid} as the base template when you add or reset students. For lookups, make a full clone of ${best.vmid}, convert the clone to a template, and register it for a class at once`,
     );
   const removal = createRemoveRemedy(copies.length === 1 ? 'Remove the copy' : 'Remove the copies', copies);
   return createProblem(

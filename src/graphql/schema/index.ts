@@ -3,6 +3,7 @@ import { builder } from './builder.ts';
 import { presentSchema } from './presentation.ts';
 import './access/mutations.ts';
 import './access/types.ts';
+import './classes/images.ts';
 import './classes/mutations.ts';
 import './classes/plan.ts';
 import './classes/students.ts';

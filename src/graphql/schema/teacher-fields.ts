@@ -2,7 +2,7 @@
 
 /** The types whose fields teachers may all use. */
 const teacherTypes = `Activity AddStudentsPayload CancelReplicationRunPayload Class ClassConnection ClassEdge
-  ClassFailure ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
+  ClassFailure ClassImageChoice ClassMachine ClassPlan ClassRunPayload CreateClassPayload DeleteClassPayload DeployClassPayload
   IncompleteGuest KeptClassGuest LeftoverGuest Node PageInfo Placement PlannedClassBase PlannedClassGuest
   PlannedClassRemoval PowerResult PublishClassPayload RemoveStudentsPayload ReplicationRun ReplicationRunConnection
   ReplicationRunEdge ReplicationStep ResetStudentsPayload RetryReplicationRunPayload Roster RosterEntry RunWait

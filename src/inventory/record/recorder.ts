@@ -8,7 +8,7 @@ import { readLinkedBuildIds } from '../lineage/builds.ts';
 import type { PolicyRules } from '../lineage/lineage.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
-import { losesBase, saveLostBase } from '../lost-bases.ts';
+import { losesBase, recordLostBase } from '../lost-bases.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { recordRevocations } from '../revocations.ts';
@@ -147,7 +147,7 @@ async function recordLostBases(
 ) {
   const changes = new Map(updates.map(({ id, columns }) => [id, columns]));
   for (const row of rows)
-    if (losesBase(row, changes.get(row.id) ?? {})) await saveLostBase(database, row.classId, { ...row, at });
+    if (losesBase(row, changes.get(row.id) ?? {})) await recordLostBase(database, row, at);
 }
 
 async function readRemovedVmids(

@@ -85,7 +85,8 @@ describe('template-hub class', () => {
       ['publish', '1'],
     ]) {
       const { code, stdout, stderr } = await hub('class', ...args);
-      const preview = args[0] === 'reset' ? '  use     base Rust-base-room1 (10000)\n' : '';
+      const plan = /^ {2}image {3}the original .*\n {2}use {5}base Rust-base-room1 \(10000\)\n$/;
+      const preview = args[0] === 'reset' ? expect.stringMatching(plan) : '';
       expect([code, stdout]).toEqual([2, preview]);
       expect(stderr).toMatch(/^This would .* class Rust \(server: http:\S+\)\. Cannot prompt .* Pass --yes/);
     }

@@ -69,7 +69,7 @@ test.each([
   await lab.succeed('class deploy Net');
   await lab.register(variant.vmid, 'week-2', week2);
 
-  await lab.expectRefusal('class reset Net --all --yes');
+  await lab.succeed('class reset Net --all --yes');
   await lab.succeed('class reset Net 1 2 3 --yes');
   await lab.succeed('class deploy Net');
   await lab.succeed('class reset Net --teacher --yes');
@@ -88,6 +88,9 @@ test.each([
 
   await lab.succeed('class add-students Net 1 --base 410');
   expect(lab.listMemory().at(-1)).toBe(week1);
+  expect(await lab.succeed('class show Net')).toMatch(
+    /Image: week-2 \(4\d\d\).*Student 6 has week-1 \(410\)/s,
+  );
   await lab.expectRefusal('class add-students Net 1');
   await lab.expectRefusal('class reset Net 2 --yes');
 });
@@ -156,7 +159,7 @@ test('a publication needs no choice, and accepts none', async () => {
 
 describe('if the students’ base is gone', () => {
   const offersExam = /clone:\sexam\s\(41\d\).*--base/s;
-  const asksToRegister = /Register\sa\sbase.*replicate/s;
+  const offersRest = /kept\scopy\sof\sweek-1.*original\skali\s\(300\).*--base/s;
 
   test.each([
     { type: 'qemu', storage: 'lvmthin' },
@@ -178,7 +181,8 @@ describe('if the students’ base is gone', () => {
     expect(lab.listMemory()).toEqual([week1, exam, week1]);
     await lab.expectRefusal('class add-students Net 1', offersExam);
 
-    await lab.succeed('class reset Net --all --yes');
+    await lab.expectRefusal('class reset Net --all --yes', offersExam);
+    await lab.succeed('class reset Net --all --yes --base 411');
     await lab.succeed('class add-students Net 1');
     expect(lab.listMemory()).toEqual([exam, exam, exam, exam]);
   });
@@ -188,8 +192,8 @@ describe('if the students’ base is gone', () => {
     await lab.succeed('class deploy Net');
     await lab.delete(410);
     if (isReused) await lab.add(410, 'unrelated');
-    await lab.expectRefusal('class add-students Net 1', asksToRegister);
-    await lab.expectRefusal('class reset Net 2 --yes', asksToRegister);
+    await lab.expectRefusal('class add-students Net 1', offersRest);
+    await lab.expectRefusal('class reset Net 2 --yes', offersRest);
     await lab.succeed('class reset Net 2 --yes --refresh-base');
     expect(lab.listMemory()).toEqual([week1, original, week1]);
   });
@@ -254,6 +258,37 @@ describe('if the students’ base is gone', () => {
     await lab.register(410, 'week-1', week1);
     await lab.succeed('class add-students Net 1');
     await lab.succeed('class reset Net 2 --yes');
-    expect(lab.listMemory()).toEqual([original, week1, original, week1]);
+    expect(lab.listMemory()).toEqual([original, original, original, original]);
   });
+
+  test('a kept copy can be chosen, and is then the class’s image', async () => {
+    const lab = await openClass();
+    await lab.succeed('class deploy Net');
+    await lab.delete(410);
+    const copy = lab.guests().find(({ name }) => name === 'week-1-replica');
+    await lab.succeed(`class reset Net 1 --yes --base ${copy?.vmid}`);
+    await lab.succeed('class add-students Net 1');
+    expect(lab.listMemory()).toEqual([week1, week1, week1, week1]);
+    expect(await lab.succeed('class show Net')).not.toMatch(/Students? \d|--base/);
+  });
+
+  test('a class that was never deployed does not get the original unasked', async () => {
+    const lab = await openClass();
+    await lab.delete(410);
+    await lab.expectRefusal('class add-students Net 1', offersRest);
+    expect(await lab.succeed('class show Net')).toMatch(/week-1\s\(410\)\sis\sno\slonger\savailable/);
+    await lab.succeed('class deploy Net --base 300');
+    expect(lab.listMemory()).toEqual([original, original, original]);
+  });
+});
+
+test('a base without a standing order is refused with the command that copies it', async () => {
+  const lab = await openPlainClass();
+  await lab.add(410, 'week-1', { config: { memory: week1 } });
+  await lab.succeed('class register-template Net 410 --source 300');
+  const { code, stderr } = await lab.hub('class deploy Net');
+  expect([code, lab.listMemory()]).toEqual([1, []]);
+  await lab.succeed(/template-hub (class register-template .*)/.exec(stderr)?.[1] ?? '');
+  await lab.succeed('class deploy Net');
+  expect(lab.listMemory()).toEqual([week1, week1, week1]);
 });

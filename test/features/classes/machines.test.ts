@@ -13,6 +13,8 @@ const student: MachineRow = {
   name: 'linux-3',
   state: 'PRESENT',
   baseVmid: 200,
+  image: null,
+  plannedImage: null,
   managed: true,
   assignedTo: null,
   proxmoxUser: null,

@@ -3,11 +3,11 @@ import { openClassEnvironment } from './support/class-environment.ts';
 import { clusterId, original } from './support/class-world.ts';
 
 test.each([
-  ['a rebuild of the original', {}, 2],
-  ['an unrelated template', { name: 'windows' }, 1],
+  ['a rebuild of the original', {}, 2, { outcome: 'SUCCEEDED' }],
+  ['an unrelated template', { name: 'windows' }, 1, { code: 'SOURCE_NOT_FOUND' }],
 ])(
   'a base template is refreshed only from a rebuilt original (source: %s)',
-  async (_title, change, basesCreated) => {
+  async (_title, change, basesCreated, expected) => {
     const environment = await openClassEnvironment({ nodes: 1 });
     onTestFinished(() => environment.close());
     const { id: classId } = await environment.drive(
@@ -20,15 +20,11 @@ test.each([
       config: { ...change, meta: 'ctime=1790000000' },
     });
     await environment.drive(environment.clock.sleep(60 * 60_000));
-    await environment.finish(
-      environment.classes.resetStudents({
-        trigger: 'COMMAND',
-        classId,
-        numbers: [1],
-        refreshBase: true,
-        confirm: 'Linux',
-      }),
-    );
+    const input = { trigger: 'COMMAND', classId, refreshBase: true, confirm: 'Linux' } as const;
+    const result = await environment
+      .finish(environment.classes.resetStudents({ ...input, numbers: [1] }))
+      .catch((error: unknown) => error);
+    expect(result).toMatchObject(expected);
     expect(await environment.store.prisma.replicationStep.count({ where: { kind: 'CLASS_BASE' } })).toBe(
       basesCreated,
     );

@@ -149,7 +149,11 @@ export function registerClassOperations(group: Command, context: CliContext): vo
 }
 
 const yesOption = ['--yes', 'skip confirmation (required without a terminal)'] as const;
-const baseOption = ['--base <vmid>', 'registered base template to clone', parseVmidArgument] as const;
+const baseOption = [
+  '--base <vmid>',
+  'base template, kept copy or original to clone',
+  parseVmidArgument,
+] as const;
 
 function addOperation(group: Command, name: string, description: string): Command {
   return addWatchOptions(addClassCommand(group, name, description)).option(

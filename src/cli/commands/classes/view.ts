@@ -115,6 +115,7 @@ export type ClassView = ResultOf<typeof classFields>;
 
 export const classPlanFields = graphql(`
   fragment ClassPlanFields on ClassPlan {
+    image
     bases {
       vmid
       name
@@ -180,6 +181,12 @@ const detailsDocument = graphql(
     query ($id: ID!) {
       class(id: $id) {
         ...ClassFields
+        image
+        imageWarning
+        imageChoices {
+          baseVmid
+          name
+        }
         baseTemplates {
           vmid
           node
@@ -202,6 +209,7 @@ const detailsDocument = graphql(
         }
         status: machines {
           databaseId
+          otherImage
           power
           powerReason
           node: currentNode
@@ -320,6 +328,7 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
         ]
       : []),
     `${pluralize(countExisting(classView), 'VM')}, ${pluralize(classView.baseTemplates.filter(({ isBaseCopy }) => !isBaseCopy).length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
+    ...describeImages(classView),
     ...describeNextStep(classView),
     ...baseLines.flatMap(({ name, node, reason }) =>
       reason ? [warningLine(`${name} on ${node}: ${reason}`)] : [],
@@ -332,6 +341,27 @@ export function describeClassDetails(classView: Awaited<ReturnType<typeof findCl
       createNote(' ', remedy),
     ]),
     ...leftoverWarnings(classView),
+  ];
+}
+
+/** Says which image the students have, who has another, and what is left to choose if a request must. */
+function describeImages(classView: Awaited<ReturnType<typeof findClass>>): Block[] {
+  const { image, imageWarning, imageChoices, machines, baseTemplates } = classView;
+  const others = Map.groupBy(machines, ({ otherImage }) => otherImage);
+  // A portal clones its students itself, and may delete last week's base.
+  const needsNoImage = machines.length === 0 && baseTemplates.some(({ isBaseCopy }) => !isBaseCopy);
+  const advice =
+    imageChoices.length > 0
+      ? `To add or reset students, choose with --base <vmid>: ${imageChoices.map(({ name }) => name).join(', ')}.`
+      : 'An administrator must register a base template.';
+  return [
+    ...(image ? [createNote('Image:', image)] : []),
+    ...[...others].flatMap(([name, group]) => {
+      const numbers = group.map(({ number }) => number).join(', ');
+      const subject = group.length === 1 ? `Student ${numbers} has` : `Students ${numbers} have`;
+      return name ? [warningLine(`${subject} ${name}.`)] : [];
+    }),
+    ...(imageWarning && !needsNoImage ? [warningLine(`${imageWarning} ${advice}`)] : []),
   ];
 }
 
@@ -376,9 +406,11 @@ function describeNextStep(classView: ClassView): Block[] {
     : [];
 }
 
-/** Names the base templates that the students of a plan are cloned from. */
-export function describePlannedBases({ bases }: ClassPlanView): string[] {
-  return bases.map(({ name, vmid }) => `  use     base ${name} (${vmid ?? 'new'})`);
+/** Names the image and the base templates that the students of a plan are cloned from. */
+export function describePlannedBases({ image, bases }: ClassPlanView): string[] {
+  const names = bases.map(({ name, vmid }) => `${name} (${vmid ?? 'new'})`);
+  const lines = names.map((name) => `  use     base ${name}`);
+  return image && !names.includes(image) ? [`  image   ${image}`, ...lines] : lines;
 }
 
 /** Formats a class plan with one line per action. */

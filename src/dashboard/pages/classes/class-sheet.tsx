@@ -22,7 +22,7 @@ export interface ClassAction {
   readonly kind: 'deploy' | 'deployTeacher' | 'publish' | 'add' | 'reset' | 'remove' | 'delete';
   /** Numbers of the students to reset or remove. */
   readonly numbers?: readonly number[];
-  /** Whether the reset is for the whole class, which then does not keep its base by default. */
+  /** Whether the reset is for the whole class. */
   readonly all?: boolean;
   /** Whether to reset the teacher VM. */
   readonly teacher?: boolean;
@@ -55,7 +55,7 @@ const classDialogTexts = {
   reset: (names: readonly string[], { revision }: ClassView) => ({
     title: names.length === 1 ? `Reset the VM of ${names[0]}` : `Reset ${formatVms(names.length)}`,
     start: `Reset ${formatVms(names.length)}`,
-    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'the template’s contents'}. The MAC address, permissions and power state are kept, and the VMID if Proxmox allows that.`,
+    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'a fresh clone'}. The MAC address, permissions and power state are kept, and the VMID if Proxmox allows that.`,
     success: 'Reset started.',
   }),
   remove: (names: readonly string[]) => ({
@@ -113,10 +113,10 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       change={(value) => setOptions({ ...options, [name]: value })}
     />
   );
-  // Only a base with a standing order has placements, and a publication takes precedence over all of them.
-  const bases = classView.baseTemplates.filter(({ placements }) => placements.length > 0);
+  const { imageChoices, imageWarning } = classView;
+  const hasChoice = imageChoices.length > (imageWarning ? 0 : 1);
   const clonesStudents = kind === 'deploy' || kind === 'add' || (kind === 'reset' && numbers.length > 0);
-  const baseLabels = Object.fromEntries(bases.map(({ vmid, name }) => [vmid, `${name} (${vmid})`]));
+  const baseLabels = Object.fromEntries(imageChoices.map(({ baseVmid, name }) => [baseVmid, name]));
   return (
     <ActionSheet<ClassPlan | null>
       {...classDialogTexts[kind](names, classView)}
@@ -137,7 +137,7 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
       )}
       {kind === 'deployTeacher' && <p>The student VMs are created when you publish the teacher VM.</p>}
       {kind === 'publish' && <p>Existing student VMs keep their contents until you reset them.</p>}
-      {clonesStudents && classView.revision === 0 && bases.length > 0 && (
+      {(clonesStudents || (kind === 'reset' && classView.revision > 0)) && hasChoice && (
         <SelectField<string>
           name="baseVmid"
           label="Base template"
@@ -208,7 +208,6 @@ export function ClassPlanLines({
   );
   const remove = plan.remove.filter((guest) => !reset.includes(guest));
   const create = plan.create.filter(({ name }) => !reset.some((guest) => guest.name === name));
-  const bases = plan.bases.map(({ name, vmid }) => `${name} (${vmid ?? 'new'})`);
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
   return (
     <>
@@ -220,7 +219,7 @@ export function ClassPlanLines({
       {plan.create.length + remove.length + rollBack.length === 0 && (
         <p>No guests would be created or removed.</p>
       )}
-      {bases.length > 0 && <p>The student VMs would be cloned from {bases.join(', ')}.</p>}
+      {plan.image && <p>The student VMs would be cloned from {plan.image}.</p>}
       {reset.length > 0 && <p>{pluralize(reset.length, 'VM')} would be reset:</p>}
       <Lines items={reset.map(formatGuest)} />
       {create.length > 0 && (

@@ -93,6 +93,7 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
           says why the rest stays.
         </p>
       )}
+      {!isPortalClass(classView) && <ImageWarning classView={classView} />}
       <Failures failures={classView.failures} />
       {!isTeacher.value && (
         <PageProblems filter={(problem) => isClassProblem(problem, databaseId, baseTemplates)} />
@@ -191,6 +192,19 @@ function ClassActions({ classView, open }: { classView: ClassView; open: (dialog
   );
 }
 
+function ImageWarning({ classView: { imageWarning, imageChoices } }: { classView: ClassView }) {
+  if (!imageWarning) return null;
+  const choices = new Intl.ListFormat('en', { type: 'disjunction' }).format(
+    imageChoices.map(({ name }) => name),
+  );
+  return (
+    <p class="notice warn">
+      {imageWarning} {choices && `When you add or reset students, choose ${choices}. `}An administrator can
+      register another base template.
+    </p>
+  );
+}
+
 function Failures({ failures }: Pick<ClassView, 'failures'>) {
   const [first] = failures;
   if (!first) return null;
@@ -220,7 +234,7 @@ function Failures({ failures }: Pick<ClassView, 'failures'>) {
 function Facts({ classView }: { classView: ClassView }) {
   const { teacher, owner, cluster, sourceName, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } =
     classView;
-  const { teacherAccess, revision, dhcp } = classView;
+  const { teacherAccess, revision, dhcp, image } = classView;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
   return (
     <Card title="Details">
@@ -242,6 +256,7 @@ function Facts({ classView }: { classView: ClassView }) {
             )}
           </Fact>
         )}
+        {image && <Fact name="Students have">{image}</Fact>}
         {revision > 0 && <Fact name="Latest revision">{revision}</Fact>}
         {dhcp && <Fact name="IP addresses">DHCP</Fact>}
         {vmidFirst !== null && <Fact name="VMIDs">{`${vmidFirst}–${vmidLast}`}</Fact>}

@@ -13,6 +13,7 @@ const machineFields = graphql(`
     assignedTo
     proxmoxUser
     revision
+    otherImage
   }
 `);
 
@@ -42,6 +43,12 @@ export const classDocument = graphql(
         dhcp
         revision
         hasTeacherMachine
+        image
+        imageWarning
+        imageChoices {
+          baseVmid
+          name
+        }
         failures {
           code
           message
@@ -108,10 +115,7 @@ export type ClassView = NonNullable<ResultOf<typeof classDocument>['class']>;
 
 export const classPlanFields = graphql(`
   fragment ClassPlan on ClassPlan {
-    bases {
-      vmid
-      name
-    }
+    image
     create {
       role
       name

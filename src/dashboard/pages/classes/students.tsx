@@ -131,11 +131,12 @@ const revisionColumn: Column<Row> = {
 const columns: readonly Column<Row>[] = [
   {
     name: 'Student',
-    value: (row) => `${nameAssignee(row)} ${row.proxmoxUser ?? ''}`,
+    value: (row) => `${nameAssignee(row)} ${row.proxmoxUser ?? ''} ${row.otherImage ?? ''}`,
     render: (row) => (
       <>
         {nameAssignee(row)}
         {row.proxmoxUser && <small class="minor">{row.proxmoxUser}</small>}
+        {row.otherImage && <small class="other-image">Has {row.otherImage}</small>}
       </>
     ),
   },

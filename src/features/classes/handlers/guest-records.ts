@@ -1,3 +1,4 @@
+import { formatClassImage } from '../../../domain/class-image.ts';
 import {
   deleteLeftoverRecord,
   readCloneState,
@@ -38,6 +39,8 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
     node,
     name,
     baseVmid,
+    image: formatClassImage(readCloneState(step).recipe.image),
+    plannedImage: null,
     generation,
     state: 'PRESENT',
     managed: true,
@@ -58,9 +61,17 @@ export async function deleteGuestRecords(database: Database, step: StepRow): Pro
   if (classId === null) return;
   const where = { classId, clusterId, vmid, managed: true };
   const { reset } = readRemoveOptions(step);
-  const data = { vmid: null, reservedVmid: reset?.vmid ?? vmid, baseVmid: null, state: 'PLANNED' } as const;
-  if (reset) await database.classMachine.updateMany({ where, data });
-  else await database.classMachine.deleteMany({ where });
+  if (!reset) {
+    await database.classMachine.deleteMany({ where });
+    return;
+  }
+  // All students of a run get the same image.
+  const clone = await database.replicationStep.findFirst({ where: { runId: step.runId, kind: 'CLASS_STUDENT' } });
+  const plannedImage = formatClassImage(clone ? readCloneState(clone).recipe.image : undefined);
+  await database.classMachine.updateMany({
+    where,
+    data: { vmid: null, reservedVmid: reset.vmid ?? vmid, baseVmid: null, state: 'PLANNED', plannedImage },
+  });
 }
 
 /** Returns whether a REMOVE step targets a guest that a user attached to a class. Such guests are kept. */

@@ -79,6 +79,7 @@ function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecCont
     recipe: {
       ...toCloneOptions(classRow, guest, context),
       student: guest.number,
+      image: role === 'TEACHER' ? undefined : plan.image?.content,
       capture: guest.capture,
       after: [...(guest.after ?? []), ...listEarlierCopies(guest, plan)].map(tokenOf),
     },

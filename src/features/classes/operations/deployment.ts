@@ -190,13 +190,13 @@ export async function planMachines(
 
 /** Finds the bases of earlier revisions whose last guest went in a failed reset, or was deleted in Proxmox. */
 async function inspectOldBases(context: ClassContext, classRow: DeployableClass, facts: ClassFacts) {
-  const { publication } = parseClassSettings(classRow);
+  if (!facts.source.publication) return [];
   const client = getRetryingClient(context, classRow.clusterId);
-  const bases = publication
-    ? facts.bases.filter(({ sourceGeneration }) => sourceGeneration !== publication)
-    : [];
+  const unused = listUnusedBases(facts, { old: [] }).filter(({ vmid }) =>
+    facts.bases.some((base) => base.vmid === vmid && base.image.generation !== facts.source.generation),
+  );
   return Promise.all(
-    listUnusedBases({ ...facts, bases }, { old: [], students: [] }).map(async (base) => ({
+    unused.map(async (base) => ({
       ...base,
       ...(await inspectClassGuest(client, { vmid: base.vmid, owner: classRow })),
       node: base.node,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { isClassDeleted } from '../../../domain/class-deletion.ts';
+import { formatClassImage } from '../../../domain/class-image.ts';
 import { findConfirmationError, recordRemovalBlockers, toNewStep } from '../../../guests/index.ts';
 import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
@@ -267,9 +268,31 @@ async function recordPlan(
   }
   if (plan.newRange) await reserveRange(database, classRow, plan.newRange);
   await reserveVmids(database, classId, plan);
+  await recordPlannedImage(database, classId, plan);
   await updateClassSettings(database, classId, settings ?? {});
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
+}
+
+/**
+ * Stores the image that the students of a plan are to get, so that a later deployment can finish a failed run with it.
+ * A student who is reset keeps the row unchanged until the old guest is gone.
+ */
+async function recordPlannedImage(
+  database: Database,
+  classId: number,
+  { create, image }: ClassPlan,
+): Promise<void> {
+  const numbers = create.flatMap(({ number }) => number ?? []);
+  if (numbers.length === 0) return;
+  await database.classMachine.updateMany({
+    where: { classId, plannedImage: { not: null } },
+    data: { plannedImage: null },
+  });
+  await database.classMachine.updateMany({
+    where: { classId, role: 'STUDENT', number: { in: numbers }, state: { not: 'PRESENT' } },
+    data: { plannedImage: formatClassImage(image?.content) },
+  });
 }
 
 /** Stores the planned VMID of each student, and of a teacher who is reset. A missing guest is no longer looked up by its VMID. */

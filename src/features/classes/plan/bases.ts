@@ -1,8 +1,11 @@
+/** Finds the image that `images.ts` has chosen on each node, or plans a base with exactly that image. */
+import { getImageKey, type ClassImage } from '../../../domain/class-image.ts';
 import { ClassError } from '../errors.ts';
-import type { BaseFacts, ClassFacts, SourceFacts, StudentBase } from './facts.ts';
+import type { ClassFacts, ImageFacts, SourceFacts } from './facts.ts';
+import { chooseImage, describeImage, type ImageOffer, type ImageRequest } from './images.ts';
 import { formatBaseName } from './names.ts';
 import type { StorageCapabilities } from './storage.ts';
-import type { NodeTransfer, PlannedBase, PlannedGuest, SourceTemplate } from './types.ts';
+import type { GuestPlan, NodeTransfer, PlannedBase, PlannedGuest, SourceTemplate } from './types.ts';
 
 /** The base template to clone for a student. It either exists already or is created by the same plan. */
 export interface BaseChoice {
@@ -18,49 +21,68 @@ export interface BasePlan {
   used: PlannedBase[];
 }
 
-export interface BaseRequest {
-  /** Nodes that host student guests. */
-  nodes: readonly string[];
-  capabilities: StorageCapabilities;
-  /** Whether to ignore base templates that were cloned from an older generation of the original. */
-  refresh: boolean;
-  /** The base with a standing order that the caller chose. */
-  baseVmid?: number;
-  /** The students whose base is used if the caller chose none. */
-  follow?: readonly StudentBase[];
+/** Facts in which every base, and the source of any new one, has the chosen image. */
+export interface ChosenFacts extends ClassFacts {
+  chosen?: NonNullable<GuestPlan['image']>;
+}
+
+export function toImageFacts({ source, bases, students, history }: ClassFacts): ImageFacts {
+  const { vmid, generation, reopenedAt, gone, publication } = source;
+  return {
+    originalName: source.name,
+    ...history,
+    original: gone || publication || !generation ? undefined : { vmid, generation, reopenedAt },
+    publication: publication ? generation : history?.publication,
+    isPublishing: publication === 'NEW',
+    bases,
+    students,
+  };
+}
+
+/** Chooses the image of a request, and leaves only the templates that have it. Throws the errors of `chooseImage`. */
+export function applyImage(facts: ClassFacts, request: ImageRequest): ChosenFacts {
+  const imageFacts = toImageFacts(facts);
+  const offer = chooseImage(imageFacts, request);
+  const { image, holders: bases } = offer;
+  const narrowed = { ...facts, bases, chosen: { content: image, name: describeImage(imageFacts, image) } };
+  if (image.kind === 'BASE' || facts.source.publication || offer.vmid === imageFacts.original?.vmid)
+    return narrowed;
+  const source = facts.earlierSources?.get(getImageKey(image));
+  return source ? { ...narrowed, source } : { ...narrowed, imageNodes: listReachedNodes(offer) };
+}
+
+function listReachedNodes({ holders }: ImageOffer): string[] {
+  return [...new Set(holders.flatMap(({ reach }) => reach))].toSorted();
 }
 
 /**
- * Chooses a base template for each node and plans the creation of any that are missing. Each node needs its
- * own base unless the storage is shared. A base with a standing order serves all nodes, and only replication copies it.
+ * Chooses a base template for each node and plans the creation of any that are missing. Each node needs its own base
+ * unless the storage is shared. Only replication copies a registered base.
  *
- * @throws {ClassError} `COPY_NOT_POSSIBLE` if a node has no current copy of such a base, and the errors of
- * `chooseOrderedBase` and `planCopy`
+ * @param nodes - The nodes that host student guests.
+ * @throws {ClassError} `COPY_NOT_POSSIBLE` if a node has no current copy of a registered base, and the errors of `planCopy`
  */
-export function planBases(facts: ClassFacts, request: BaseRequest): BasePlan {
-  const { nodes, capabilities, refresh } = request;
+export function planBases(
+  facts: ChosenFacts,
+  nodes: readonly string[],
+  capabilities: StorageCapabilities,
+): BasePlan {
   const online = new Set(facts.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
-  const acceptsOlder = !refresh && !facts.source.publication;
-  const accepted = facts.bases.filter((base) => acceptsOlder || isCurrentBase(facts, base));
-  const eligible = accepted.filter((base) => online.has(base.node) && !base.damaged);
-  const chosen = chooseOrderedBase(facts, accepted, request);
-  if (chosen)
-    return {
-      create: [],
-      choices: new Map(nodes.map((node) => [node, chooseHolder(chosen, node, eligible)])),
-      used: [chosen],
-    };
+  const eligible = facts.bases.filter((base) => online.has(base.node) && !base.damaged);
+  const image = facts.chosen?.content;
+  const canCreate = image?.kind !== 'BASE' && facts.imageNodes === undefined;
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
   for (const node of nodes) {
-    // Prefer a base of the current generation, then a base on the same node.
-    const rank = (base: BaseFacts) => (isCurrentBase(facts, base) ? 2 : 0) + (base.node === node ? 1 : 0);
-    const reachable = eligible.filter((base) => base.node === node || capabilities.linkToTarget);
-    const [existing] = reachable.toSorted((left, right) => rank(right) - rank(left));
+    const reachable = eligible.filter((base) =>
+      canCreate ? base.node === node || capabilities.linkToTarget : base.reach.includes(node),
+    );
+    const existing = reachable.find((base) => base.node === node) ?? reachable[0];
     if (existing !== undefined) {
       choices.set(node, { node: existing.node, source: existing });
       continue;
     }
+    if (!canCreate) throw describeGap(facts, node);
     const baseNode = capabilities.linkToTarget ? chooseSharedBaseNode(facts, nodes) : node;
     const base = planned.get(baseNode) ?? planBase(facts, capabilities, baseNode);
     planned.set(baseNode, base);
@@ -68,84 +90,32 @@ export function planBases(facts: ClassFacts, request: BaseRequest): BasePlan {
   }
   const create = [...planned.values()];
   const reused = eligible.filter((base) => choices.values().some(({ source }) => source === base));
-  return { create, choices, used: [...reused, ...create] };
+  return { create, choices, used: image?.kind === 'BASE' ? [toPlannedBase(image)] : [...reused, ...create] };
 }
 
-/**
- * Chooses among the bases with a standing order. It never guesses between names, because the newest base may be
- * tomorrow's exam. As in lookups, a name means the newest namesake.
- *
- * @throws {ClassError} `INVALID_INPUT` if the caller must choose a base, or chose one that cannot be used.
- */
-function chooseOrderedBase(
-  facts: ClassFacts,
-  bases: readonly BaseFacts[],
-  { nodes, refresh, baseVmid, follow = [] }: BaseRequest,
-): BaseFacts | undefined {
-  const ordered = bases
-    .filter(({ vmid, order }) => order?.baseVmid === vmid)
-    .toSorted((a, b) => (a.order?.discoveredAt ?? 0) - (b.order?.discoveredAt ?? 0));
-  if (baseVmid !== undefined)
-    return (
-      ordered.find(({ vmid }) => vmid === baseVmid) ??
-      refuseChoice(`Template ${baseVmid} is not a base template that these students can get.`, ordered)
-    );
-  if (nodes.length === 0) return undefined;
-  // A refresh and a publication are meant to replace the students' content.
-  if (!refresh && !facts.source.publication) assertBasesLeft(facts, follow, ordered);
-  if (ordered.every(({ name }) => name === ordered[0]?.name)) return ordered.at(-1);
-  const followed = new Set(follow.map(({ baseName }) => baseName));
-  return (
-    ordered.findLast(({ name }) => followed.size === 1 && followed.has(name)) ??
-    refuseChoice('The class has several base templates.', ordered)
-  );
+function toPlannedBase({ name, vmid }: ClassImage & { kind: 'BASE' }): PlannedBase {
+  return { name, vmid };
 }
 
-/** Refuses to let other content take the place of a registered base that students have, or may have. */
-function assertBasesLeft(facts: ClassFacts, students: readonly StudentBase[], ordered: readonly BaseFacts[]) {
-  const { bases, hasRegisteredBase, lostBase } = facts;
-  // A base that came back without its order no longer serves the other nodes.
-  const usable = bases.filter(({ vmid }) => !(lostBase?.replicate && lostBase.vmid === vmid));
-  const left = new Set((ordered.length > 0 ? ordered : usable).map(({ name }) => name));
-  const advice = 'Register a base template with replicate: true.';
-  for (const { baseName } of students.filter(({ isBaseManaged }) => !isBaseManaged)) {
-    if (baseName !== undefined && !left.has(baseName))
-      refuseChoice(`The students' base template ${baseName} is no longer available.`, ordered, advice);
-    if (baseName === undefined && (hasRegisteredBase || lostBase))
-      refuseChoice("The students' base template is no longer known.", ordered, advice);
+/** Explains why a node cannot get the chosen image. Any other template would give its students other content. */
+function describeGap({ spec, bases, chosen }: ChosenFacts, node: string): ClassError {
+  const finding = `Node ${node} has no current copy of ${chosen?.name}.`;
+  if (chosen?.content.kind !== 'BASE' || bases.some(({ hasOrder }) => hasOrder)) {
+    const advice = `Try again when replication has made it. If that does not happen, check the base's state in the class's details.`;
+    return new ClassError('COPY_NOT_POSSIBLE', `${finding} ${advice}`);
   }
-}
-
-const chooseNone =
-  'Choose none: only a base that is registered with replication can be chosen, and a publication or a refresh takes precedence.';
-
-function refuseChoice(reason: string, bases: readonly BaseFacts[], adviceIfNone = chooseNone): never {
-  const advice =
-    bases.length > 0
-      ? `Choose the one to clone: ${bases.map(({ name, vmid }) => `${name} (${vmid})`).join(', ')}.`
-      : adviceIfNone;
-  throw new ClassError('INVALID_INPUT', `${reason} ${advice}`, { field: ['baseVmid'] });
-}
-
-/** Chooses the base itself or one of its copies for a node. Any other template would give students other content. */
-function chooseHolder({ vmid, name }: BaseFacts, node: string, eligible: readonly BaseFacts[]): BaseChoice {
-  const holders = eligible.filter(({ order }) => order?.baseVmid === vmid && order.nodes.includes(node));
-  const source = holders.find((holder) => holder.node === node) ?? holders[0];
-  if (source) return { node: source.node, source };
-  const message = `Node ${node} has no current copy of base template ${name} (${vmid}). Try again when replication has made it. If that does not happen, check the base's state in the class's details.`;
-  throw new ClassError('COPY_NOT_POSSIBLE', message);
-}
-
-/**
- * Returns whether a base matches the original's current generation. An unknown generation counts as a match.
- */
-export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: BaseFacts): boolean {
-  if (source.publication) return base.sourceGeneration === source.generation;
-  return (
-    base.sourceGeneration === undefined ||
-    source.generation === undefined ||
-    base.sourceGeneration === source.generation
+  const advice = "To copy it to the class's nodes, an administrator must register it again with replication.";
+  return new ClassError('COPY_NOT_POSSIBLE', `${finding} ${advice}`).suggest(
+    `template-hub class register-template ${spec.classId} ${chosen.content.vmid} --replicate`,
   );
+}
+
+/** Says so if an image that cannot be copied keeps the students off some nodes. */
+export function listImageWarnings({ chosen, imageNodes, nodes }: ChosenFacts): string[] {
+  if (chosen?.content.kind !== 'KEPT' || !imageNodes || imageNodes.length === nodes.length) return [];
+  return [
+    `A kept copy is not copied to other nodes, so the VMs can only be placed on ${imageNodes.join(', ')}.`,
+  ];
 }
 
 /** Chooses the node for a shared-storage base template, preferring the original template's node. */

@@ -2,8 +2,16 @@ import type { Reason } from '../../../domain/reason.ts';
 import { isCpuProblem, lacksGuestPrivilege } from '../../../guests/index.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
-import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
+import {
+  applyImage,
+  listImageWarnings,
+  planBases,
+  planCopy,
+  type BaseChoice,
+  type ChosenFacts,
+} from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
+import type { ImageRequest } from './images.ts';
 import { findLoginWarning } from './login.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
 import { assertNoOldNodes, listOldNodes } from './old-nodes.ts';
@@ -33,7 +41,7 @@ export interface DeploymentRequest {
  * so repeating a completed request yields an empty plan.
  *
  * @throws {ClassError} `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`, `LINKED_CLONES_NOT_POSSIBLE` or
- * `VMID_RANGE_TOO_SMALL`
+ * `VMID_RANGE_TOO_SMALL`, and the errors of `chooseImage`
  */
 export function planDeployment(facts: ClassFacts, request: DeploymentRequest): GuestPlan {
   return planWithout(new Map(), facts, request);
@@ -42,22 +50,24 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
 /** Whether a node is too old depends on the template that it gets, so a plan that has such nodes is made again without them. */
 function planWithout(
   skipped: ReadonlyMap<string, Reason>,
-  facts: ClassFacts,
+  known: ClassFacts,
   request: DeploymentRequest,
 ): GuestPlan {
+  const { baseVmid } = request;
+  const numbers = listMissing(known, request.students).filter((number) => !request.removed?.includes(number));
+  const hasTeacher = request.teacher && !known.teacher;
+  const facts = withImage(known, { students: numbers.length, hasTeacher }, { baseVmid, missing: numbers });
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
   const usable = findUsableNodes(facts, capabilities).filter(({ name }) => !skipped.has(name));
-  const numbers = listMissing(facts, request.students).filter((number) => !request.removed?.includes(number));
   const placed = placeStudents({
     nodes: usable.map(toNodeCapacity(facts)),
     count: numbers.length,
     memory: facts.source.memory,
   });
   const nodes = [...new Set([...listPublicationNodes(facts, usable), ...placed.nodes])];
-  const follow = listFollowedStudents(facts, numbers);
-  const bases = planBases(facts, { nodes, capabilities, refresh: false, baseVmid: request.baseVmid, follow });
-  const teacher = request.teacher && !facts.teacher ? [planTeacher(facts, capabilities, usable)] : [];
+  const bases = planBases(facts, nodes, capabilities);
+  const teacher = hasTeacher ? [planTeacher(facts, capabilities, usable)] : [];
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
@@ -69,7 +79,7 @@ function planWithout(
   assertCloneable(facts, create);
   const old = listOldNodes(facts, create);
   if (usable.some(({ name }) => old.has(name)) && usable.some(({ name }) => !old.has(name)))
-    return planWithout(new Map([...skipped, ...old]), facts, request);
+    return planWithout(new Map([...skipped, ...old]), known, request);
   assertNoOldNodes(facts, create);
   const warnings = [
     ...assignment.warnings,
@@ -79,21 +89,32 @@ function planWithout(
   ];
   return {
     ...describeCopies(facts, capabilities),
+    image: bases.choices.size > 0 ? facts.chosen : undefined,
     bases: students.length > 0 ? bases.used : [],
     ...assignment,
     remove: [],
     attempt: [],
     keep: [],
     warnings,
-    loginWarning: findLoginWarning(facts, create),
+    loginWarning: findLoginWarning({ ...facts, bases: known.bases }, create),
   };
 }
 
-/** Returns the students whose base the given new ones get. Finishing a failed run keeps that run's base. */
-function listFollowedStudents({ students, unfinished = [] }: ClassFacts, numbers: readonly number[]) {
-  const resumed = unfinished.filter(({ number = 0 }) => numbers.includes(number));
-  if (resumed.length === numbers.length) return resumed;
-  return [...resumed, ...students.filter(({ managed }) => managed)];
+/**
+ * Applies the image of a request that needs one. The teacher VM alone needs none, because it is made from the original,
+ * unless the class has a publication.
+ */
+export function withImage(
+  facts: ClassFacts,
+  { students, hasTeacher }: { students: number; hasTeacher: boolean },
+  request: ImageRequest,
+): ChosenFacts {
+  const needsImage =
+    students > 0 ||
+    request.baseVmid !== undefined ||
+    facts.source.publication !== undefined ||
+    (hasTeacher && facts.history?.publication !== undefined);
+  return needsImage ? applyImage(facts, request) : facts;
 }
 
 /** Lists the nodes that get a base of a new publication: first the teacher VM's node, then those with students. */
@@ -251,7 +272,7 @@ export function listWarnings(
     ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
     ...listSnapshotWarnings(facts, capabilities),
-    ...listGenerationWarnings(facts, create),
+    ...listImageWarnings(facts),
   ];
 }
 
@@ -320,13 +341,5 @@ function listSnapshotWarnings({ spec }: ClassFacts, { unlinkable }: StorageCapab
   const { storage, type } = unlinkable;
   return [
     `Storage ${storage} (${type}) may not support snapshots. If snapshot "${spec.snapshot}" fails, the student VMs will not be created.`,
-  ];
-}
-
-function listGenerationWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
-  const old = facts.bases.filter((base) => !isCurrentBase(facts, base));
-  if (old.length === 0 || facts.source.publication || !create.some(({ role }) => role === 'BASE')) return [];
-  return [
-    `The original template was rebuilt after the class was deployed, so the new base templates will differ from the existing base templates (${old.map(({ vmid }) => vmid).join(', ')}).`,
   ];
 }

@@ -1,8 +1,8 @@
+import type { ClassImage } from '../../../domain/class-image.ts';
 import type { VmidRange } from '../../../domain/vmid.ts';
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
 import type { CloneBlocker } from '../../../inventory/cloneable.ts';
 import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
-import type { LostBase } from '../../../inventory/lost-bases.ts';
 import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { Disk } from '../../../proxmox/guests/disks.ts';
@@ -45,10 +45,12 @@ export interface SourceDrive {
   size?: number;
 }
 
-/** The original template of a class. */
+/** The original template of a class, or the bases that stand in for it. */
 export interface SourceFacts extends SourceTemplate {
   kind: GuestKind;
   name: string;
+  /** When a scan last found that the original had been edited as a VM, in epoch milliseconds. */
+  reopenedAt?: number;
   drives: readonly SourceDrive[];
   /** See `listStaticAddresses`. */
   staticAddresses?: readonly string[];
@@ -95,34 +97,47 @@ export interface NodeFacts {
   storages: readonly Omit<ObservedStorage, 'node'>[];
 }
 
-/** An existing base template of the class. */
+/** An existing base template of the class, or a copy of a registered one that students may get. */
 export interface BaseFacts extends SourceTemplate {
   name: string;
-  /** The content fingerprint of the original template when this base template was created, if known. */
-  sourceGeneration?: string;
+  image: ClassImage;
+  /** The nodes on which this template can be cloned at present. */
+  reach: readonly string[];
+  /** When its content was read from the original, in epoch milliseconds. */
+  copiedAt?: number;
   /** Whether the base template may be removed, which requires that Template Hub created it for the class. */
   removable: boolean;
   /** Whether a disk of the base template is missing, so that it cannot be cloned. */
   damaged?: boolean;
-  /** Set for a base with a standing order, and for its current copies. */
-  order?: {
-    baseVmid: number;
-    /** When that base was first seen, in epoch milliseconds. */
-    discoveredAt: number;
-    /** The nodes on which this template can be cloned at present. */
-    nodes: readonly string[];
-  };
+  /** Whether it is a base with a standing order, or a current copy of one. */
+  hasOrder?: boolean;
 }
 
-/** The base whose content a student got. Neither field is set if that is no longer known. */
-export interface StudentBase {
-  baseName?: string;
-  /** Whether Template Hub made the base. Otherwise it was registered. */
-  isBaseManaged?: boolean;
+/** What a class has stored about its images, besides its bases and existing students. */
+export interface ImageHistory {
+  originalName: string;
+  /** The generation of the latest publication. */
+  publication?: string;
+  /** The registered base that the class lost last, unless one was registered since. */
+  lostBase?: ClassImage;
+  /** The students without a VM: the image that they had, and the one that the latest run was to give them. */
+  absent?: readonly { number: number; image?: ClassImage; plannedImage?: ClassImage }[];
+}
+
+/** All that decides which image students get. */
+export interface ImageFacts extends ImageHistory {
+  /** Undefined unless the class's original exists, is verified and is not revoked. */
+  original?: { vmid: number; generation: string; reopenedAt?: number };
+  /** Whether the request itself makes the publication. */
+  isPublishing?: boolean;
+  bases: readonly BaseFacts[];
+  students: readonly StudentFacts[];
 }
 
 /** An existing student guest. */
-export interface StudentFacts extends StudentBase {
+export interface StudentFacts {
+  /** What the guest was cloned from, if that is known. */
+  image?: ClassImage;
   number: number;
   vmid: number;
   node: string;
@@ -165,11 +180,12 @@ export interface ClassFacts {
   /** The teacher's guest, if it exists. */
   teacher?: MachineFacts;
   bases: readonly BaseFacts[];
-  hasRegisteredBase?: boolean;
-  lostBase?: Pick<LostBase, 'vmid' | 'replicate'> | null;
+  history?: ImageHistory;
+  /** How to copy the images that only the class's own bases still have, by `getImageKey`. */
+  earlierSources?: ReadonlyMap<string, SourceFacts>;
+  /** The nodes that have the chosen image, if it cannot be copied to others. */
+  imageNodes?: readonly string[];
   students: readonly StudentFacts[];
-  /** The students whose guests the latest run with students failed to create, and the base that they were to get. */
-  unfinished?: readonly (StudentBase & { number?: number })[];
   roster?: readonly RosterStudent[];
   pendingRemovals: readonly ClassGuest[];
 }

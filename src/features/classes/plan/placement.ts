@@ -111,7 +111,7 @@ export function listAllowedNodes({ spec, nodes, policy }: ClassFacts): readonly 
  * @throws {ClassError} `NO_NODE` if a requested node is unusable for another reason, or if no node is usable.
  */
 export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabilities): NodeFacts[] {
-  const { spec, nodes, source, bases } = facts;
+  const { spec, nodes, imageNodes } = facts;
   const fail = (message: string) => new ClassError('NO_NODE', `${message}.`, { field: ['nodes'] });
   const candidates = listAllowedNodes(facts);
   const problems = new Map<string, string>();
@@ -120,9 +120,11 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
     if (blocker && spec.nodes.length > 0 && blocker.code !== 'NODE_IN_MAINTENANCE')
       throw fail(`The class cannot use node ${name}: ${blocker.message}`);
     if (blocker) problems.set(name, blocker.message);
-    // Without the original, no new base can be created, so each node needs access to an existing base.
-    else if (source.gone && !capabilities.linkToTarget && !bases.some(({ node }) => node === name))
-      problems.set(name, `Node ${name} has no base template, and the original is no longer available`);
+    else if (imageNodes?.includes(name) === false)
+      problems.set(
+        name,
+        `Node ${name} has no base template with the students' image, which cannot be copied`,
+      );
   }
   const usable = nodes.filter(({ name }) => candidates.includes(name) && !problems.has(name));
   if (usable.length > 0) return usable;

@@ -22,7 +22,7 @@ export function planPublication(facts: ClassFacts, request: PublicationRequest):
   const plan = planDeployment(facts, { ...request, teacher: false });
   // The previous revision stays in force until the teacher VM has been copied.
   const after = plan.create.filter(({ capture }) => capture).map(({ key }) => key);
-  const unused = listUnusedBases(facts, { old: [], students: [] }, request.inspections);
+  const unused = listUnusedBases(facts, { old: [] }, request.inspections);
   const { remove, keep } = planRemovals(unused.map((base) => ({ ...base, after })));
   return { ...plan, remove, keep, warnings: [publicationWarning, ...plan.warnings] };
 }

@@ -1,6 +1,7 @@
+import { isSameImage, type ClassImage } from '../../../domain/class-image.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassGuestInspection } from '../guest-inspection.ts';
-import { isCurrentBase, planBases } from './bases.ts';
+import { listImageWarnings, planBases, toImageFacts } from './bases.ts';
 import { planRemovals, type ClassGuest } from './deletion.ts';
 import {
   decideFullClones,
@@ -11,13 +12,15 @@ import {
   planTeacher,
   assertCloneable,
   toNodeCapacity,
+  withImage,
 } from './deployment.ts';
 import type { BaseFacts, ClassFacts, MachineFacts, NodeFacts } from './facts.ts';
+import { findOriginalImage, findPublished } from './images.ts';
 import { assertNoOldNodes } from './old-nodes.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
-import type { GuestPlan, PlannedGuest } from './types.ts';
+import type { GuestPlan } from './types.ts';
 import { assignVmids } from './vmids.ts';
 
 export interface ResetRequest {
@@ -26,7 +29,7 @@ export interface ResetRequest {
   /** Whether to recreate every student guest that was created for the class. */
   all?: boolean;
   teacher?: boolean;
-  /** Whether to clone from an up-to-date base template, which is created if necessary. */
+  /** Whether to clone the original as it is now, through a base template that is created if necessary. */
   refreshBase: boolean;
   baseVmid?: number;
   /** Inspections of the old guests and outdated bases, by VMID. By default, a guest is removable. */
@@ -38,25 +41,19 @@ export interface ResetRequest {
  * removed once the base for the new guest exists. Outdated bases that become unused are also removed.
  *
  * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`,
- * `RESET_BLOCKED`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
+ * `RESET_BLOCKED`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`, and the errors of `chooseImage`
  */
-export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
+export function planReset(known: ClassFacts, request: ResetRequest): GuestPlan {
   const { refreshBase: refresh, baseVmid, inspections = new Map() } = request;
-  const old = selectMachines(facts, request);
+  const old = selectMachines(known, request);
+  const count = old.filter(({ number }) => number !== undefined).length;
+  const facts = withImage(known, { students: count, hasTeacher: old.length > count }, { baseVmid, refresh });
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
   const usableNodes = findUsableNodes(facts, capabilities);
   const targetNodes = chooseTargetNodes(facts, old, usableNodes);
   const studentNodes = targetNodes.filter((_node, index) => old[index]?.number !== undefined);
-  // Resetting the whole class is how new material is handed out, so the old base says nothing about the new one.
-  const follow = request.all ? [] : facts.students.filter(({ managed }) => managed);
-  const bases = planBases(facts, {
-    nodes: [...new Set(studentNodes)],
-    capabilities,
-    refresh,
-    baseVmid,
-    follow,
-  });
+  const bases = planBases(facts, [...new Set(studentNodes)], capabilities);
   const students = old.map(({ number, name, vmid }, index) => ({
     ...(number === undefined
       ? planTeacher(
@@ -79,15 +76,17 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     ...getInspection(inspections, student),
     after: students.filter(({ vmid }) => vmid === student.vmid).flatMap(({ baseKey }) => baseKey ?? []),
   }));
-  const guests = [...replaced, ...listUnusedBases(facts, { old, students }, inspections)];
+  const guests = [...replaced, ...listUnusedBases(known, { old, image: facts.chosen?.content }, inspections)];
   return {
     ...describeCopies(facts, capabilities),
+    image: count > 0 ? facts.chosen : undefined,
     bases: studentNodes.length > 0 ? bases.used : [],
     ...assignment,
     ...planRemovals(guests),
     warnings: [
       ...assignment.warnings,
       ...listIsoWarnings(facts, create, capabilities),
+      ...listImageWarnings(facts),
       ...listMoveWarnings(old, targetNodes),
       ...listAddressWarnings(facts, create),
       ...checkSpace(facts, create),
@@ -105,7 +104,12 @@ function listMoveWarnings(old: readonly MachineFacts[], targetNodes: readonly st
 
 /** Returns the outdated or damaged base templates that Template Hub is allowed to remove. */
 export function findOlderBases(facts: ClassFacts): BaseFacts[] {
-  return facts.bases.filter((base) => base.removable && (base.damaged || !isCurrentBase(facts, base)));
+  const images = toImageFacts(facts);
+  // If the latest publication or the original is gone, no base is known to be outdated.
+  const current = images.publication ? findPublished(images)?.image : findOriginalImage(images);
+  return facts.bases.filter(
+    ({ removable, damaged, image }) => removable && (damaged || (current && !isSameImage(image, current))),
+  );
 }
 
 function getInspection(
@@ -163,20 +167,20 @@ function chooseTargetNodes(facts: ClassFacts, old: readonly MachineFacts[], usab
   return old.map(({ vmid, node }) => targets.get(vmid) ?? node);
 }
 
-/** Returns the outdated base templates that will have no linked clones after the reset. */
+/** Returns the outdated base templates that will have no linked clones after the reset, except those with its image. */
 export function listUnusedBases(
   facts: ClassFacts,
-  reset: { old: readonly MachineFacts[]; students: readonly PlannedGuest[] },
+  reset: { old: readonly MachineFacts[]; image?: ClassImage },
   inspections: ResetRequest['inspections'] = new Map(),
 ): ClassGuest[] {
   const replaced = new Set(reset.old.map(({ vmid }) => vmid));
-  const stillUsed = new Set([
-    ...facts.students.filter(({ vmid }) => !replaced.has(vmid)).map(({ baseVmid }) => baseVmid),
-    ...reset.students.map(({ source }) => source?.vmid),
-  ]);
+  const stillUsed = new Set(
+    facts.students.filter(({ vmid }) => !replaced.has(vmid)).map(({ baseVmid }) => baseVmid),
+  );
   const unknown = facts.students.some(({ vmid, baseVmid }) => baseVmid === undefined && !replaced.has(vmid));
   if (unknown) return [];
   return findOlderBases(facts)
     .filter(({ vmid }) => !stillUsed.has(vmid))
+    .filter(({ image, damaged }) => damaged || !reset.image || !isSameImage(image, reset.image))
     .map((base) => toGuest(base, getInspection(inspections, base)));
 }

@@ -1,3 +1,4 @@
+import type { ClassImage } from '../../../domain/class-image.ts';
 import type { VmidRange } from '../../../domain/vmid.ts';
 import type { DeletionBlockerCode, BootIso, InheritedContent } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
@@ -130,6 +131,8 @@ export interface GuestPlan {
   content?: InheritedContent;
   /** Storages used by the class's guests. */
   storages: PlannedStorage[];
+  /** The image of all planned students and bases, and its name for people. */
+  image?: { content: ClassImage; name: string };
   /** The bases of the planned students. A base with a standing order also stands for its copies. */
   bases?: PlannedBase[];
   /** The guests to create, ordered so that each guest follows its prerequisites. */

@@ -29,7 +29,7 @@ const teacherAccessDescription =
 const dhcpDescription =
   'Whether new and reset VMs use DHCP in place of the static addresses of their source.';
 const baseVmidDescription =
-  'VMID of the base template to clone, among those registered with `replicate`. If they have several names, the default is the name that the students already have. It is required if that is unclear, for the first deployment, and to reset all students: the request then fails with `INVALID_INPUT` for this field. So it does if the students’ registered base is gone and none of that name is left, however many others remain.';
+  'Chooses the image by a VMID from `Class.imageChoices`: a base template, a kept copy or the original. The default is the image that the students have or, before the first deployment, the registered base or else the original. If that is gone, or several fit, the request fails with `INVALID_INPUT` for this field. A publication takes precedence.';
 
 const CreateClassInput = defineInput('createClass', (t) => ({
   name: t.string({ required: true, description: 'Name of the class.' }),

@@ -116,10 +116,16 @@ export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('Incomplete
 export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement({
   description: 'The changes planned for a class.',
   fields: (t) => ({
+    image: t.string({
+      nullable: true,
+      description:
+        'Human-readable name of the image that all student VMs to create get. Null if there are none.',
+      resolve: ({ image, bases = [] }) => (bases.length > 0 ? image?.name : null),
+    }),
     bases: t.field({
       type: [PlannedClassBase],
       description:
-        'The base templates of the student VMs to create. A base that was registered with `replicate` also stands for its copies.',
+        'The base templates of the student VMs to create. A registered base also stands for its copies.',
       resolve: ({ bases = [] }) => bases,
     }),
     create: t.expose('create', {

@@ -133,21 +133,15 @@ export class Lab {
     if (!this.hub.hasServer) await this.hub.start();
   }
 
-  /**
-   * Sends a mutation until it is accepted, as a portal does. It does not wait for the work.
-   *
-   * @param isQuestion - Recognizes a refusal that needs other input.
-   * @returns False after such a refusal.
-   */
-  async request(name: string, input: string, isQuestion?: (message: string) => boolean): Promise<boolean> {
+  /** Sends a mutation until it is accepted, as a portal does. It does not wait for the work. */
+  async request(name: string, input: string): Promise<void> {
     const query = `mutation { result: ${name}(input: { ${input} }) { userErrors { code message } } }`;
     let response: string | undefined;
     for (let attempt = 1; attempt <= 25; attempt += 1) {
       response = await this.hub.request({ query, variables: {} }, 0);
       if (!this.hub.hasServer) await this.hub.start();
       const errors = responseSchema.safeParse(JSON.parse(response ?? '{}')).data?.data.result.userErrors;
-      if (errors?.length === 0) return true;
-      if (errors?.some(({ message }) => isQuestion?.(message))) return false;
+      if (errors?.length === 0) return;
       await this.hub.wait(attempt * 10_000);
       if (!this.hub.hasServer) await this.hub.start();
     }

@@ -17,8 +17,6 @@ export class Roster {
   readonly #classId: number;
   /** The base that the students are working with. */
   #base: Base;
-  /** The class's bases, oldest first. */
-  #bases: readonly Base[] = [];
   #size = classSize;
   /** The request whose result the teacher has yet to see. */
   #openAction: RosterAction | undefined;
@@ -30,9 +28,8 @@ export class Roster {
     this.#base = base;
   }
 
-  /** Sends a request. A reset of the whole class is meant to give the newest of its `bases`. */
+  /** Sends a request. A reset of the whole class names the newest of its `bases`. */
   async request(action: RosterAction, bases: readonly Base[]): Promise<void> {
-    this.#bases = bases;
     this.#openAction = action;
     if (action === 'add student') this.#size += 1;
     if (action === 'reset class') this.#base = bases.at(-1) ?? this.#base;
@@ -82,12 +79,7 @@ export class Roster {
       deploy: () => lab.request('deployClass', input),
       'add student': () => lab.request('addStudents', `${input}, count: 1, idempotencyKey: "${this.#size}"`),
       'reset student': () => lab.request('resetStudents', `${reset}, numbers: [1]`),
-      'reset class': async () => {
-        // The teacher names a base only when asked to choose.
-        const listsBases = (message: string) => this.#bases.every(({ name }) => message.includes(name));
-        if (await lab.request('resetStudents', `${reset}, all: true`, listsBases)) return;
-        await lab.request('resetStudents', `${reset}, all: true, baseVmid: ${this.#base.vmid}`);
-      },
+      'reset class': () => lab.request('resetStudents', `${reset}, all: true, baseVmid: ${this.#base.vmid}`),
     };
     await requests[action]();
   }

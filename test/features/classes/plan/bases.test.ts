@@ -1,21 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { planBases, type BaseRequest } from '../../../../src/features/classes/plan/bases.ts';
-import type { BaseFacts, ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
+import { getImageKey } from '../../../../src/domain/class-image.ts';
+import { applyImage, planBases } from '../../../../src/features/classes/plan/bases.ts';
+import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
+import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
-import { generation, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
+import {
+  generation,
+  createBaseFacts,
+  createClassFacts,
+  createNodeFacts,
+  shareStorage,
+} from '../support/facts.ts';
+import { createBaseImage, createRegistered, createStudents } from '../support/images.ts';
 
-const base = (vmid: number, node: string, sourceGeneration: string | undefined = generation): BaseFacts => ({
-  vmid,
-  node,
-  name: `base-${vmid}`,
-  sourceGeneration,
-  removable: true,
-});
+const earlier = { kind: 'ORIGINAL', generation: 'old' } as const;
+const base = createBaseFacts;
+const oldBase = (vmid: number, node: string) => base(vmid, node, { image: earlier });
 
 /** Returns the base chosen for each node and the bases to create. */
-function plan(facts: ClassFacts, nodes: string[], refresh = false, choice: Partial<BaseRequest> = {}) {
+function plan(facts: ClassFacts, nodes: string[]) {
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
-  const { create, choices } = planBases(facts, { nodes, capabilities, refresh, ...choice });
+  const { create, choices } = planBases(applyImage(facts, {}), nodes, capabilities);
   const chosen = [...choices].map(([node, { source, baseKey }]) => [node, source?.vmid ?? baseKey]);
   return { chosen: Object.fromEntries(chosen), create: create.map(({ key, transfer }) => [key, transfer]) };
 }
@@ -31,20 +36,12 @@ describe('planBases on local storage', () => {
     });
   });
 
-  it('prefers to reuse base templates that are up to date', () => {
-    const bases = [base(1, 'pve1', 'old'), base(2, 'pve1'), base(3, 'pve2', 'old')];
-    expect(plan(createClassFacts({ bases }), ['pve1', 'pve2', 'pve3'])).toEqual({
-      chosen: { pve1: 2, pve2: 3, pve3: 'base-pve3' },
-      create: [['base-pve3', 'MIGRATE']],
+  it('reuses only the base templates that have the image', () => {
+    const bases = [oldBase(1, 'pve1'), base(2, 'pve1'), oldBase(3, 'pve2')];
+    expect(plan(createClassFacts({ bases }), ['pve1', 'pve2']).chosen).toEqual({
+      pve1: 2,
+      pve2: 'base-pve2',
     });
-  });
-
-  it('reuses a base template during a refresh unless the base template is known to be outdated', () => {
-    const bases = [base(1, 'pve1', 'old'), { ...base(2, 'pve2'), sourceGeneration: undefined }];
-    const facts = createClassFacts({ bases });
-    expect(plan(facts, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 'base-pve1', pve2: 2 });
-    const source = { ...facts.source, generation: undefined };
-    expect(plan({ ...facts, source }, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 1, pve2: 2 });
   });
 
   it('avoids a migration if the node has a replica of the original', () => {
@@ -69,7 +66,7 @@ describe('planBases on shared storage', () => {
   });
 
   it('prefers an up-to-date base template, then a base template on the same node', () => {
-    const bases = [base(1, 'pve1'), base(2, 'pve2'), base(3, 'pve3', 'old')];
+    const bases = [base(1, 'pve1'), base(2, 'pve2'), oldBase(3, 'pve3')];
     const facts = shareStorage(createClassFacts({ bases }));
     expect(plan(facts, ['pve1', 'pve2', 'pve3']).chosen).toEqual({ pve1: 1, pve2: 2, pve3: 1 });
   });
@@ -81,120 +78,53 @@ describe('planBases on shared storage', () => {
   });
 });
 
-describe('planBases with a standing order', () => {
-  const holder = (vmid: number, node: string, baseVmid: number, nodes = [node]): BaseFacts => ({
-    ...base(vmid, node),
-    order: { baseVmid, discoveredAt: baseVmid, nodes },
-  });
+describe('planBases with a registered base', () => {
   const nodes = ['pve1', 'pve2'];
+  const week = createRegistered(1, 'week');
 
-  it('uses one base on all nodes', () => {
-    const bases = [holder(1, 'pve1', 1), holder(2, 'pve2', 2), holder(3, 'pve2', 1)];
-    expect(plan(createClassFacts({ bases }), nodes, false, { baseVmid: 1 })).toEqual({
-      chosen: { pve1: 1, pve2: 3 },
-      create: [],
-    });
-  });
-
-  describe('under several names', () => {
-    const bases = [
-      holder(1, 'pve1', 1),
-      holder(2, 'pve1', 2),
-      { ...holder(3, 'pve1', 3), name: 'base-2' },
-      holder(4, 'pve2', 1),
-      base(5, 'pve1'),
-    ];
-    const facts = createClassFacts({ bases });
-    const follow = (...names: (string | undefined)[]) => ({
-      follow: names.map((baseName) => ({ baseName })),
-    });
-
-    it.each([
-      ['the students’ name', follow('base-1', 'base-1'), 1],
-      ['the newest base of the students’ name', follow('base-2'), 3],
-      ['exactly the chosen base', { ...follow('base-1'), baseVmid: 2 }, 2],
-    ])('uses %s', (_title, choice, vmid) => {
-      expect(plan(facts, ['pve1'], false, choice).chosen).toEqual({ pve1: vmid });
-    });
-
-    it.each([
-      ['no students', follow()],
-      ['students with different bases', follow('base-1', 'base-2')],
-      ['a student whose base is unknown', follow('base-1', undefined)],
-      ['students whose base has no order', follow('base-5')],
-      ['a refresh that leaves several names', { refresh: true }],
-      ['the choice of a copy', { baseVmid: 4 }],
-      ['the choice of a base without an order', { baseVmid: 5 }],
-    ])('refuses %s', (_title, choice) => {
-      expect(() => plan(facts, ['pve1'], false, choice)).toThrow(
-        expect.objectContaining({ code: 'INVALID_INPUT', field: ['baseVmid'] }),
-      );
-    });
-
-    it('needs no choice for a refresh from a rebuilt original', () => {
-      const rebuilt = { ...facts, source: { ...facts.source, generation: 'new' } };
-      expect(plan(rebuilt, ['pve1'], true).chosen).toEqual({ pve1: 'base-pve1' });
-    });
-  });
-
-  it('uses the newest of the bases that share a name', () => {
-    const bases = [holder(1, 'pve1', 1), { ...holder(2, 'pve1', 2), name: 'base-1' }];
-    expect(plan(createClassFacts({ bases }), ['pve1']).chosen).toEqual({ pve1: 2 });
+  it('uses the base and its copies', () => {
+    const bases = [week, base(2, 'pve2'), { ...week, vmid: 3, node: 'pve2', reach: ['pve2'] }];
+    expect(plan(createClassFacts({ bases }), nodes)).toEqual({ chosen: { pve1: 1, pve2: 3 }, create: [] });
   });
 
   it('uses a base on shared storage, although the original is local', () => {
-    const bases = [holder(1, 'pve1', 1, nodes)];
+    const bases = [{ ...week, reach: nodes, hasOrder: false }];
     expect(plan(createClassFacts({ bases }), nodes).chosen).toEqual({ pve1: 1, pve2: 1 });
   });
 
-  it.each([false, true])('fills no gap with other content (refresh: %s)', (refresh) => {
-    const facts = createClassFacts({ bases: [holder(1, 'pve1', 1), base(2, 'pve2')] });
-    expect(() => plan(facts, nodes, refresh)).toThrow(expect.objectContaining({ code: 'COPY_NOT_POSSIBLE' }));
-  });
-
-  it('leaves the base for a rebuilt original only on request', () => {
-    const facts = createClassFacts({ bases: [{ ...holder(1, 'pve1', 1), sourceGeneration: 'old' }] });
-    expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 1 });
-    expect(plan(facts, ['pve1'], true).chosen).toEqual({ pve1: 'base-pve1' });
+  it.each([
+    [true, undefined],
+    [false, 'template-hub class register-template 7 1 --replicate'],
+  ])('fills no gap with other content (standing order: %s)', (hasOrder, command) => {
+    const facts = createClassFacts({ bases: [{ ...week, hasOrder }, base(2, 'pve2')] });
+    expect(() => plan(facts, nodes)).toThrow(
+      expect.objectContaining({ code: 'COPY_NOT_POSSIBLE', ...(command && { command }) }),
+    );
   });
 });
 
-describe('planBases if the students’ base is gone', () => {
-  const ordered = (vmid: number, name: string): BaseFacts => ({
-    ...base(vmid, 'pve1'),
-    name,
-    order: { baseVmid: vmid, discoveredAt: vmid, nodes: ['pve1'] },
-  });
-  const withExam = createClassFacts({ bases: [ordered(2, 'exam')], hasRegisteredBase: true });
-  const withNone = createClassFacts({ lostBase: { vmid: 1, replicate: true } });
-  const unordered = { ...base(1, 'pve1'), name: 'week-1' };
-  const week1 = { baseName: 'week-1' };
-  const published = { ...withNone, source: { ...withNone.source, publication: 'EXISTING' as const } };
+describe('a deployment of an image that the original does not have', () => {
+  const facts = createClassFacts({ bases: [oldBase(1, 'pve1')], students: createStudents(earlier) });
+  const request = { students: 3, teacher: false };
 
-  it.each([
-    ['one other base is left', withExam, [week1]],
-    ['no base is left', createClassFacts(), [week1]],
-    ['only some students had it', withExam, [{ baseName: 'exam' }, week1]],
-    ['it came back without its order', { ...withNone, bases: [unordered] }, [week1]],
-    ['only another base has an order', { ...withExam, bases: [unordered, ...withExam.bases] }, [week1]],
-    ['it is unknown, and the class has a registered base', withExam, [{}]],
-    ['it is unknown, and the class has lost a base', withNone, [{}]],
-  ])('refuses if %s', (_title, facts, follow) => {
-    expect(() => plan(facts, ['pve1'], false, { follow })).toThrow(
-      expect.objectContaining({ code: 'INVALID_INPUT', field: ['baseVmid'] }),
-    );
+  it('copies an existing base to the other nodes', () => {
+    const holder = { vmid: 1, node: 'pve1' };
+    const source = { ...facts.source, generation: 'old', substitute: holder, replicas: [holder] };
+    const earlierSources = new Map([[getImageKey(earlier), source]]);
+    const { create } = planDeployment({ ...facts, earlierSources }, request);
+    const copy = { copy: holder, source: { vmid: 9000, generation: 'old' } };
+    expect(create.filter(({ role }) => role === 'BASE')).toMatchObject([copy, copy]);
   });
 
-  it.each([
-    ['a chosen base', withExam, { follow: [week1], baseVmid: 2 }, 2],
-    ['a newer namesake', { ...withExam, bases: [ordered(3, 'week-1')] }, { follow: [week1] }, 3],
-    ['a base that never had an order', createClassFacts({ bases: [unordered] }), { follow: [week1] }, 1],
-    ['students from a base that Template Hub made', withExam, { follow: [{ isBaseManaged: true }] }, 2],
-    ['an unknown base in a class that registered none', createClassFacts(), { follow: [{}] }, 'base-pve1'],
-    ['a reset of the whole class', withExam, { follow: [] }, 2],
-    ['a refresh', withNone, { follow: [week1], refresh: true }, 'base-pve1'],
-    ['a publication', published, { follow: [week1] }, 'base-pve1'],
-  ])('accepts %s', (_title, facts, request, expected) => {
-    expect(plan(facts, ['pve1'], false, request).chosen).toEqual({ pve1: expected });
+  it('stays on the nodes that have it, if it cannot be copied', () => {
+    const student = { role: 'STUDENT', node: 'pve1', source: { vmid: 1 } };
+    expect(planDeployment(facts, request).create).toMatchObject([student, student]);
+  });
+
+  it('stays on the nodes that have a kept copy, and says so', () => {
+    const bases = [base(2, 'pve2', { image: { ...createBaseImage(1, 'week'), kind: 'KEPT' } })];
+    const { create, warnings } = planDeployment({ ...facts, bases }, { ...request, baseVmid: 2 });
+    expect(create.map(({ node }) => node)).toEqual(['pve2', 'pve2']);
+    expect(warnings).toEqual([expect.stringContaining('pve2')]);
   });
 });

@@ -3,14 +3,7 @@ import { listWarnings } from '../../../../src/features/classes/plan/deployment.t
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import type { PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
-import {
-  generation,
-  gib,
-  createClassFacts,
-  createNodeFacts,
-  createStorageFacts,
-  lackBridge,
-} from '../support/facts.ts';
+import { gib, createClassFacts, createNodeFacts, createStorageFacts, lackBridge } from '../support/facts.ts';
 
 const guest = (role: PlannedGuest['role'], node: string, bytes = 0): PlannedGuest => ({
   key: `${role}-${node}`,
@@ -89,21 +82,5 @@ it.each([
     const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
     const facts = { spec: { ...spec, snapshot }, source: { ...source, baseVolumes: false }, nodes };
     expect(warn(createClassFacts(facts))).toHaveLength(count);
-  },
-);
-
-it.each([
-  ['old', 'BASE', 1],
-  ['old', 'STUDENT', 0],
-  [generation, 'BASE', 0],
-  [undefined, 'BASE', 0],
-] as const)(
-  'listWarnings warns only if base templates would differ (existing generation: %s, new guest: %s)',
-  (sourceGeneration, role, count) => {
-    const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
-    const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);
-    expect(warnings).toHaveLength(count);
-    for (const warning of warnings)
-      expect(warning).toContain('will differ from the existing base templates (10001)');
   },
 );

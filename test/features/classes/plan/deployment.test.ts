@@ -280,10 +280,9 @@ describe('planDeployment', () => {
     const tight = [createStorageFacts({ available: gib, total: 1.5 * gib })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { freeMemory: gib, storages: tight })],
-      bases: [{ vmid: 10_050, node: 'pve2', name: 'old', sourceGeneration: 'other', removable: true }],
     });
     const { warnings } = planDeployment(facts, { students: 2, teacher: false });
-    expect(warnings.join('\n')).toMatch(/not enough free memory for 1 .*\n.*rebuilt.*\n.*thin-provisioned/);
+    expect(warnings.join('\n')).toMatch(/not enough free memory for 1 .*\n.*thin-provisioned/);
   });
 });
 

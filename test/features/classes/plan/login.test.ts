@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { findLogin } from '../../../../src/features/classes/plan/login.ts';
-import { createClassFacts } from '../support/facts.ts';
+import { createBaseFacts, createClassFacts } from '../support/facts.ts';
 
 const built = (cloudConfig?: object) => ({ build: { cloudConfig } });
-const bases = [{ vmid: 10_000, node: 'pve1', name: 'base', removable: true }];
+const bases = [createBaseFacts(10_000, 'pve1')];
 
 test.each<[string, Record<string, string>, Partial<ClassFacts>, string[]]>([
   ['no login', { ciuser: 'ada' }, {}, ['9000']],

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { applyImage } from '../../../../src/features/classes/plan/bases.ts';
 import type { ClassFacts, NodeFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { findUsableNodes } from '../../../../src/features/classes/plan/placement.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import {
+  createBaseFacts,
   generation,
   createClassFacts,
   createNodeFacts,
@@ -11,14 +13,15 @@ import {
   lackBridge,
   shareStorage,
 } from '../support/facts.ts';
+import { createStudents } from '../support/images.ts';
 
 const find = (facts: ClassFacts) =>
   findUsableNodes(facts, computeStorageCapabilities(facts.spec, facts.source, facts.nodes)).map(
     ({ name }) => name,
   );
-const { spec, source } = createClassFacts();
 const unmovable = createSource({ serial0: '/dev/ttyS0' });
-const base = { vmid: 10_001, node: 'pve2', name: 'base', removable: true };
+const base = createBaseFacts(10_001, 'pve2');
+const { spec } = createClassFacts();
 
 describe('findUsableNodes', () => {
   it.each<[string, Partial<NodeFacts>, Partial<ClassFacts>, boolean]>([
@@ -88,10 +91,15 @@ it('findUsableNodes throws a descriptive error if no node is usable', () => {
 });
 
 it('findUsableNodes requires access to a base template if the original was deleted', () => {
-  const gone = { source: { ...source, gone: true }, bases: [base] };
-  expect(find(createClassFacts(gone))).toEqual(['pve2']);
-  const bases = [base, { ...base, vmid: 10_002, node: 'pve3' }];
-  expect(find(createClassFacts({ ...gone, bases }))).toEqual(['pve2', 'pve3']);
-  const shared = shareStorage(createClassFacts());
-  expect(find({ ...shared, bases: [base], source: { ...shared.source, gone: true } })).toHaveLength(3);
+  const findFor = (facts: ClassFacts, bases: ClassFacts['bases']) =>
+    find(
+      applyImage(
+        { ...facts, source: { ...facts.source, gone: true }, bases, students: createStudents(base.image) },
+        {},
+      ),
+    );
+  expect(findFor(createClassFacts(), [base])).toEqual(['pve2']);
+  expect(findFor(createClassFacts(), [base, createBaseFacts(10_002, 'pve3')])).toEqual(['pve2', 'pve3']);
+  const reach = ['pve1', 'pve2', 'pve3'];
+  expect(findFor(shareStorage(createClassFacts()), [{ ...base, reach }])).toEqual(reach);
 });

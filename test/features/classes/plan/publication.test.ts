@@ -6,6 +6,7 @@ import { planReset } from '../../../../src/features/classes/plan/reset.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import {
   applyPlan,
+  createBaseFacts,
   createClassFacts,
   createNodeFacts,
   createStorageFacts,
@@ -80,7 +81,7 @@ describe('planPublication', () => {
 
 it('a reset after a publication copies the published base to a node that has only an older base', () => {
   const deployed = deploy(1);
-  const base = { vmid: 10_060, node: 'pve2', name: 'base', sourceGeneration: generation, removable: true };
+  const base = createBaseFacts(10_060, 'pve2', { image: { kind: 'PUBLICATION', generation } });
   const source = { node: 'pve2', substitute: base, replicas: [base], publication: 'EXISTING' } as const;
   const facts = withSource({ ...deployed, bases: [...deployed.bases, base] }, source);
   const plan = planReset(facts, { numbers: [1], refreshBase: false });

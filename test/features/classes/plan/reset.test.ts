@@ -3,7 +3,13 @@ import { describe, expect, it } from 'vitest';
 import { planDeployment } from '../../../../src/features/classes/plan/deployment.ts';
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { findOlderBases, planReset } from '../../../../src/features/classes/plan/reset.ts';
-import { applyPlan, createClassFacts, createNodeFacts, shareStorage } from '../support/facts.ts';
+import {
+  applyPlan,
+  createBaseFacts,
+  createClassFacts,
+  createNodeFacts,
+  shareStorage,
+} from '../support/facts.ts';
 
 function deploy(students = 6, facts = createClassFacts()) {
   return applyPlan(facts, planDeployment(facts, { students, teacher: true }));
@@ -44,13 +50,13 @@ describe('planReset', () => {
     expect(facts.students.every(({ baseVmid }) => baseVmid === facts.bases[0]?.vmid)).toBe(true);
   });
 
-  it('keeps base templates that were registered manually or whose generation is unknown', () => {
-    const base = { vmid: 1, node: 'pve1', name: 'base', sourceGeneration: 'old', removable: true };
+  it('keeps base templates that were registered manually, or have the current image', () => {
+    const image = { kind: 'ORIGINAL', generation: 'old' } as const;
     const facts = createClassFacts({
       bases: [
-        base,
-        { ...base, vmid: 2, removable: false },
-        { ...base, vmid: 3, sourceGeneration: undefined },
+        createBaseFacts(1, 'pve1', { image }),
+        createBaseFacts(2, 'pve1', { image, removable: false }),
+        createBaseFacts(3, 'pve1'),
       ],
     });
     expect(findOlderBases(facts).map(({ vmid }) => vmid)).toEqual([1]);

@@ -1,4 +1,4 @@
-import type { ClassFacts, NodeFacts } from '../../../../src/features/classes/plan/facts.ts';
+import type { BaseFacts, ClassFacts, NodeFacts } from '../../../../src/features/classes/plan/facts.ts';
 import type { GuestPlan, PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { parseHostRequirements } from '../../../../src/proxmox/guests/host-requirements.ts';
@@ -28,6 +28,12 @@ export function createNodeFacts(name: string, change: Partial<NodeFacts> = {}): 
     storages: [createStorageFacts()],
     ...change,
   };
+}
+
+/** Creates a base that Template Hub made, by default from the current original. */
+export function createBaseFacts(vmid: number, node: string, change: Partial<BaseFacts> = {}): BaseFacts {
+  const image = { kind: 'ORIGINAL', generation } as const;
+  return { vmid, node, name: `base-${vmid}`, image, reach: [node], removable: true, ...change };
 }
 
 /** Creates facts for an undeployed class on three LVM-thin nodes, with original 9000 on pve1. */
@@ -113,13 +119,12 @@ export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
       }))[0] ?? facts.teacher,
     bases: [
       ...facts.bases.filter(({ vmid }) => !removed.has(vmid)),
-      ...of('BASE').map(({ key, node, name }) => ({
-        vmid: vmids.get(key) ?? 0,
-        node,
-        name,
-        sourceGeneration: facts.source.generation,
-        removable: true,
-      })),
+      ...of('BASE').map(({ key, node, name }) =>
+        createBaseFacts(vmids.get(key) ?? 0, node, {
+          name,
+          ...(plan.image && { image: plan.image.content }),
+        }),
+      ),
     ],
     students: [
       ...facts.students.filter(({ vmid }) => !removed.has(vmid)),
@@ -128,6 +133,7 @@ export function applyPlan(facts: ClassFacts, plan: GuestPlan): ClassFacts {
         vmid: vmids.get(key) ?? 0,
         node,
         name,
+        image: plan.image?.content,
         baseVmid: source?.vmid ?? vmids.get(baseKey ?? ''),
         managed: true,
       })),
