@@ -31,6 +31,8 @@ export interface ClassAction {
 interface ClassSheetProps {
   readonly classView: ClassView;
   readonly action: ClassAction;
+  /** Reloads the class. */
+  readonly refetch: () => Promise<void>;
   onClose(): void;
 }
 
@@ -74,7 +76,7 @@ const classDialogTexts = {
 };
 
 /** Renders the dialog for deploying or deleting a class, or for adding, resetting or removing students. */
-export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
+export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetProps) {
   const { kind, numbers = [] } = action;
   const [options, setOptions] = useState<Options>({
     students: '',
@@ -103,6 +105,8 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
     preview.isSent = !dryRun;
     const { plan, run, userErrors } = await request(action, input, options);
     if (!dryRun) preview.isSent = false;
+    // The request has scanned the cluster, and may have found that other images are left to choose from.
+    if (userErrors.some(({ field }) => field?.includes('baseVmid'))) void refetch();
     return { plan, userErrors, runNumber: run?.databaseId };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (

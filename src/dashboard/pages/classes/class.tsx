@@ -118,17 +118,21 @@ function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: (
           <RunTable runs={runs} />
         </Card>
       )}
-      {dialog && renderDialog(dialog, classView, close)}
+      {dialog && renderDialog(dialog, classView, { close, refetch })}
     </>
   );
 }
 
-function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => void) {
+function renderDialog(
+  dialog: ClassDialog,
+  classView: ClassView,
+  { close, refetch }: { close: () => void; refetch: () => Promise<void> },
+) {
   if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'register') return <RegisterBaseSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'editStudent')
     return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
-  return <ClassSheet classView={classView} action={dialog} onClose={close} />;
+  return <ClassSheet classView={classView} action={dialog} refetch={refetch} onClose={close} />;
 }
 
 /** Returns whether the class has a teacher VM to prepare, and nothing has reached the students yet. */

@@ -299,6 +299,7 @@ export const statusDocument = graphql(`
   query ClassStatus($id: ID!) {
     class(id: $id) {
       state
+      imageWarning
       machines {
         id
         node: currentNode

@@ -25,7 +25,7 @@ const successMessages = {
  * status has its own query, so that a slow cluster does not delay the page.
  */
 export function usePower(
-  { id, databaseId: classId, runs, state }: ClassView,
+  { id, databaseId: classId, runs, state, imageWarning }: ClassView,
   refetchClass: () => Promise<void>,
 ) {
   const { data, error, refetch } = useQuery(statusDocument, { id }, { kinds: [] });
@@ -34,9 +34,10 @@ export function usePower(
     const timer = setInterval(() => document.hidden || isSignedOut.peek() || void refetch(), pollIntervalMs);
     return () => clearInterval(timer);
   }, [refetch, runs[0]?.finishedAt]);
-  // Teachers get no event when a node goes offline or a VM is deleted.
+  // Teachers get no event when a node goes offline or a VM or base is deleted.
   useEffect(() => {
-    if (data?.class && data.class.state !== state) void refetchClass();
+    const polled = data?.class;
+    if (polled && (polled.state !== state || polled.imageWarning !== imageWarning)) void refetchClass();
   }, [data]);
 
   const setPower = async (

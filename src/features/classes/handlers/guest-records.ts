@@ -66,7 +66,9 @@ export async function deleteGuestRecords(database: Database, step: StepRow): Pro
     return;
   }
   // All students of a run get the same image.
-  const clone = await database.replicationStep.findFirst({ where: { runId: step.runId, kind: 'CLASS_STUDENT' } });
+  const clone = await database.replicationStep.findFirst({
+    where: { runId: step.runId, kind: 'CLASS_STUDENT' },
+  });
   const plannedImage = formatClassImage(clone ? readCloneState(clone).recipe.image : undefined);
   await database.classMachine.updateMany({
     where,
