@@ -159,8 +159,7 @@ describe('a class', () => {
   test('deploys and resets from a copy, and keeps it after a publication', async () => {
     const { classId, copy } = await makeCopy();
     const { classes } = environment;
-    const reset = () =>
-      environment.finish(classes.resetStudents({ classId, trigger, numbers: [1, 2], refreshBase: true }));
+    const reset = () => environment.finish(classes.resetStudents({ classId, trigger, numbers: [1, 2] }));
     await environment.finish(classes.deployClass({ classId, trigger }));
     expect(await listStudentBases()).toEqual([base, copy]);
     expect(await reset()).toMatchObject({ outcome: 'SUCCEEDED' });
@@ -172,13 +171,18 @@ describe('a class', () => {
     expect(await lookUp(base)).toEqual([base, copy]);
   });
 
-  test.each(changes)('does not deploy a copy whose base is %s', async (_change, apply) => {
-    const { classId, copy } = await makeCopy();
-    await apply(classId);
-    await scan();
-    expect(await environment.finish(environment.classes.deployClass({ classId, trigger }))).toMatchObject({
-      outcome: 'SUCCEEDED',
-    });
-    expect(await listStudentBases()).not.toContain(copy);
-  });
+  test.each(changes)(
+    'deploys neither the original nor a copy unasked if the base is %s',
+    async (_change, apply) => {
+      const { classId } = await makeCopy();
+      await apply(classId);
+      await scan();
+      await expect(
+        environment.drive(environment.classes.deployClass({ classId, trigger })),
+      ).rejects.toMatchObject({
+        code: expect.stringMatching(/^(INVALID_INPUT|COPY_NOT_POSSIBLE)$/),
+      });
+      expect(await listStudentBases()).toEqual([]);
+    },
+  );
 });
