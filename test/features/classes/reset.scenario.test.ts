@@ -181,7 +181,9 @@ describe('a reset', () => {
     const asRoot = await drive(logIn({ simulator }));
     for (const command of commands) expect(await drive(runShell(command, asRoot))).toMatchObject({ code: 0 });
     expect((await reset(1)).outcome).toBe('SUCCEEDED');
-    expect(identify(1)).toEqual(before);
+    // The commands create the student role, which replaces `PVEVMUser` on Proxmox VE 9.
+    const acl = before.acl?.map((entry) => ({ ...entry, role: 'TemplateHubStudent' }));
+    expect(identify(1)).toEqual({ ...before, acl });
   });
 
   it('changes nothing if one of the guests cannot be deleted', async () => {
