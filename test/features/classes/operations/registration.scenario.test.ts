@@ -14,7 +14,8 @@ const base = 9100;
 let environment: ClassEnvironment;
 afterEach(() => environment.close());
 
-async function open(): Promise<ClassRow> {
+/** @param nodes - The class's nodes. A base without a standing order serves only its own. */
+async function open(nodes?: string[]): Promise<ClassRow> {
   environment = await openClassEnvironment({ nodes: 2 });
   const guest = {
     ...createGuestInput(base, { storage: 'data', bytes: 2 ** 20 }),
@@ -23,7 +24,7 @@ async function open(): Promise<ClassRow> {
   };
   await environment.simulator.control({ do: 'add-guest', guest });
   return environment.drive(
-    environment.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, students: 2 }),
+    environment.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, students: 2, nodes }),
   );
 }
 
@@ -145,7 +146,7 @@ describe('registerClassTemplate', () => {
   });
 
   it('makes the registered template the clone source for student VMs', async () => {
-    const { id } = await open();
+    const { id } = await open(['pve1']);
     await register(id, { writeMarker: true });
     await environment.finish(
       environment.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }),
@@ -153,9 +154,7 @@ describe('registerClassTemplate', () => {
     const students = await environment.store.prisma.classMachine.findMany({
       where: { classId: id, role: 'STUDENT' },
     });
-    expect(students.filter(({ node }) => node === 'pve1').every(({ baseVmid }) => baseVmid === base)).toBe(
-      true,
-    );
+    expect(students.map(({ baseVmid }) => baseVmid)).toEqual([base, base, base, base]);
     await environment.finish(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
     expect(
       environment
@@ -167,7 +166,7 @@ describe('registerClassTemplate', () => {
   });
 
   it.each([true, false])('outlasts its class (writeMarker: %s)', async (writeMarker) => {
-    const { id } = await open();
+    const { id } = await open(['pve1']);
     await register(id, { writeMarker });
     await environment.finish(environment.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
     await environment.finish(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
@@ -188,7 +187,7 @@ describe('registerClassTemplate', () => {
   ])(
     'moves a base to another class once a deletion is accepted (writeMarker: %s, then %s)',
     async (first, second) => {
-      const { id: classId } = await open();
+      const { id: classId } = await open(['pve1']);
       const { classes, jobs } = environment;
       const other = await environment.drive(
         classes.createClass({ name: 'Other', clusterId, sourceVmid: original }),
