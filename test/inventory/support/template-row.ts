@@ -69,6 +69,8 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     replacedAt: null,
     keptUntil: null,
     previousLostAt: null,
+    contentStamp: null,
+    hasStaleSnapshot: false,
     reopenedAt: null,
     copiedAt: null,
     builtAt: null,
