@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseEnv } from 'node:util';
-import { readTextFile } from '../config/text-file.ts';
+import { readEnvironmentFile } from '../config/text-file.ts';
 import { HubError, isAccessDenied } from '../lib/hub-error.ts';
 
 /**
@@ -29,7 +29,7 @@ export function readServiceEnvironment(caller: NodeJS.ProcessEnv): NodeJS.Proces
 
 function readIfAllowed(file: string): string {
   try {
-    return existsSync(file) ? readTextFile(file) : '';
+    return existsSync(file) ? readEnvironmentFile(file) : '';
   } catch (error) {
     // Other users may run commands with --server, and systemd passes the service a file that only root can read.
     if (isAccessDenied(error)) return '';

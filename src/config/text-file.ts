@@ -1,6 +1,7 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { withAccessTo } from '../lib/data-owner.ts';
 import { describeError, HubError, isAccessDenied } from '../lib/hub-error.ts';
+import { replaceLoneCarriageReturns } from '../lib/line-ends.ts';
 import { decodeUtf8 } from '../lib/utf8.ts';
 
 export const defaultMaxBytes = 10_000_000;
@@ -8,6 +9,11 @@ export const defaultMaxBytes = 10_000_000;
 /** Reads a user-specified UTF-8 file. Throws like `readFileBytes` and `decodeUtf8`. */
 export function readTextFile(file: string, limit?: number): string {
   return decodeUtf8(readFileBytes(file, limit), file);
+}
+
+/** Reads a file of environment variables for `parseEnv`. Throws like `readTextFile`. */
+export function readEnvironmentFile(file: string): string {
+  return replaceLoneCarriageReturns(readTextFile(file));
 }
 
 /**

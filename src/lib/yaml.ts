@@ -19,6 +19,7 @@ import {
 } from 'yaml';
 import { HubError } from './hub-error.ts';
 import { formatLimit, maxEntries } from './input-limits.ts';
+import { replaceLoneCarriageReturns } from './line-ends.ts';
 
 /** Maximum number of keys and values. An alias counts as all that it stands for. */
 const maxNodes = 50_000;
@@ -53,7 +54,8 @@ export interface ParsedYaml {
  *
  * @throws {YamlLimitError} If the text exceeds a limit.
  */
-export function parseYaml(text: string, options: SchemaOptions = {}): ParsedYaml {
+export function parseYaml(source: string, options: SchemaOptions = {}): ParsedYaml {
+  const text = replaceLoneCarriageReturns(source);
   checkTokens(text);
   const lineCounter = new LineCounter();
   const lineOf = (offset: number): number => lineCounter.linePos(offset).line;

@@ -15,6 +15,7 @@ function read(content: string | Buffer, caller: NodeJS.ProcessEnv = {}): NodeJS.
 
 test.each([
   ['Windows line ends', 'PORT="8081"\r\nHOST=::1\r\n'],
+  ['carriage returns as line ends', '# Settings\rPORT=8081\rHOST=::1\r'],
   ['a byte order mark', '\uFEFFPORT=8081\nHOST=::1'],
   ['spaces', " PORT = '8081' \nHOST=::1 \n"],
   ['comments', '# Settings\n; Network\nPORT=8081 # Not #1\n#HOST=a#b\nHOST=::1\n'],

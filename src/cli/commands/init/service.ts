@@ -10,7 +10,7 @@ import type { Config } from '../../../config/config.ts';
 import { isLoopback } from '../../../config/environment.ts';
 import { replaceFile } from '../../../config/file-editor.ts';
 import { formatServerUrl } from '../../../config/server-url.ts';
-import { readTextFile } from '../../../config/text-file.ts';
+import { readEnvironmentFile } from '../../../config/text-file.ts';
 import { withAccessTo } from '../../../lib/data-owner.ts';
 import { copyOwnership } from '../../../lib/file-permissions.ts';
 import { describeError } from '../../../lib/hub-error.ts';
@@ -111,7 +111,7 @@ async function offerNetworkAccess(context: SetupContext, { certificate }: Config
 }
 
 function saveVariable(file: string, name: string, value: string): void {
-  const kept = readTextFile(file)
+  const kept = readEnvironmentFile(file)
     .split('\n')
     .filter((line) => !line.trimStart().startsWith(`${name}=`));
   replaceFile(file, `${kept.join('\n').trimEnd()}\n${name}=${value}\n`.trimStart(), sharedFileMode);
@@ -160,5 +160,5 @@ function isReady(config: Config): Promise<boolean> {
 }
 
 function readVariables(file: string): NodeJS.Dict<string> {
-  return existsSync(file) ? parseEnv(readTextFile(file)) : {};
+  return existsSync(file) ? parseEnv(readEnvironmentFile(file)) : {};
 }
