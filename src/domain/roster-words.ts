@@ -97,6 +97,20 @@ export function isSummary(name: string): boolean {
   return summary.test(toKey(name)) || footer.test(name) || comment.test(name);
 }
 
+const titles = [
+  /^(class|course|section|period|semester|term|klasse|kurs|classe|cours|clase|curso|turma|klas|klasa|класс|курс)(\s|$)/i,
+  /\b(roster|report|(class|student|name|attendance) ?list|list of|(klassen|kurs|namens|teilnehmer|schüler)liste|list[ae] de)/i,
+  // A label such as "Teacher: Kern".
+  /:(\s|$)/,
+  // The number of a course, a year, or a class such as 7a.
+  /\p{L}.*\s(\d{3,4}|\d{1,2}[a-z])\b/iu,
+];
+
+/** Returns whether the first cell of a row describes the list, as "Class list" and "Linux 101" do. */
+export function isTitle(cell: string): boolean {
+  return titles.some((pattern) => pattern.test(cell.slice(0, 200)));
+}
+
 /** Returns whether a name is that of the account with which a teacher previews a course in Canvas or Blackboard. */
 export function isTestStudent(name: string): boolean {
   return /^((student|teilnehmer|etudiant)test|test(student|teilnehmer|etudiant)|estudiantedeprueba)\d*$|previewuser$/.test(

@@ -4,6 +4,7 @@ import { toKey } from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import { maxStudents, type RosterOptions } from './input.ts';
 import { findHeader, type Header } from './roster-header.ts';
+import { findLastTitleLine } from './roster-titles.ts';
 
 export interface RosterRow {
   readonly line: number;
@@ -48,17 +49,23 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
   // Excel reads the delimiter from a first line such as `sep=;`.
   const [hint = '', declared] = /^"?sep=([^"\n])"?[,;\t]*$/imy.exec(lines) ?? [];
   const text = dropEmptyEnd(lines.slice(hint.length));
-  const reading = declared ? readWith(declared, text, options) : chooseReading(text, options);
+  const lastTitle = findLastTitleLine(text.split('\n', maxRows), options);
+  const list = text.split('\n').slice(lastTitle).join('\n');
+  const reading = declared
+    ? readWith(declared, text, options)
+    : (chooseByHeadings(text, options) ?? readWith(findFirstDelimiter(list), text, options));
   if (reading.error) throw reading.error;
-  const start = (reading.header?.index ?? -1) + 1;
-  const headings = reading.rows[start - 1]?.cells;
-  const body = reading.rows.slice(start);
-  const isOneColumn = headings ? headings.length === 1 : isListOfSortableNames(text, body, options);
+  const titles = reading.header
+    ? reading.rows.slice(0, reading.header.index)
+    : reading.rows.filter(({ line }) => line <= lastTitle);
+  const headings = reading.header && reading.rows[reading.header.index]?.cells;
+  const body = reading.rows.slice(titles.length + (headings ? 1 : 0));
+  const isOneColumn = headings ? headings.length === 1 : isListOfSortableNames(list, body, options);
   const joined = isOneColumn && reading.delimiter === ',' ? body.map(joinSortableName) : body;
   const rows = isBrightspace(headings, joined) ? joined.map(dropNumberSigns) : joined;
   const width = headings?.length ?? Math.max(0, ...rows.map(({ cells }) => cells.findLastIndex(Boolean) + 1));
   return {
-    titles: reading.rows.slice(0, Math.max(start - 1, 0)),
+    titles,
     headings,
     columns: Array.from(
       { length: width },
@@ -68,11 +75,8 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
   };
 }
 
-/**
- * Takes the delimiter that gives the clearest headings, because a title or a name can contain another one. Without
- * headings, it takes the delimiter from the first line that has one.
- */
-function chooseReading(text: string, options: RosterOptions): Reading {
+/** Takes the delimiter that gives the clearest headings, because a title or a name can contain another one. */
+function chooseByHeadings(text: string, options: RosterOptions): Reading | undefined {
   const readings = delimiters
     .filter((delimiter) => text.includes(delimiter))
     .map((delimiter) => readWith(delimiter, text, options));
@@ -81,7 +85,7 @@ function chooseReading(text: string, options: RosterOptions): Reading {
   const [best] = readings
     .filter((reading) => reading.header && (score(reading) > 0 || width(reading) > 1))
     .toSorted((a, b) => score(b) - score(a) || Number(width(b) > 1) - Number(width(a) > 1));
-  return best ?? readWith(findFirstDelimiter(text), text, options);
+  return best;
 }
 
 /** A spreadsheet also saves the formatted rows below its last value, and there can be thousands. */

@@ -95,7 +95,7 @@ function interpret(text: string, { users, ...options }: RosterOptions & RosterRu
   const mayBeHeading = rows.length > 1 && !rows[0]?.cells.join('').includes('@');
   if (!hasHeader && options.hasHeader === undefined && entries[0] && mayBeHeading)
     warnings.push(
-      `${JSON.stringify(entries[0].assignedTo)} in the first line was read as a student. If it is a heading, specify that the list has a heading row.`,
+      `${JSON.stringify(entries[0].assignedTo)} at the top of the list was read as a student. If it is a title, delete it. If it is a heading, specify that the list has a heading row.`,
     );
   if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
     warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
@@ -140,7 +140,7 @@ function readStudents(
   const describeSkip = (line: number, text: string | undefined, reason: string) =>
     `Line ${line} was skipped: ${JSON.stringify(text)} ${reason}.`;
   const warnings = titles.map(({ line, cells }) =>
-    describeSkip(line, cells.find(Boolean), 'is above the headings'),
+    describeSkip(line, cells.find(Boolean), headings ? 'is above the headings' : 'looks like a title'),
   );
   const issues: string[] = [];
   const entries: (Roster['students'][number] & { otherLogins: string; key: string })[] = [];

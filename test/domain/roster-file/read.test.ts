@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
 import { readRosterFile } from '../../../src/domain/roster-file/read.ts';
+import { readText } from '../../../src/domain/roster-file/text.ts';
 import { previewRoster } from '../../../src/features/classes/roster.ts';
 import { buildWorkbook, toRows, toWindows1251 } from './files.ts';
 
@@ -24,6 +25,7 @@ describe('a text file', () => {
       `${'Al\n'.repeat(99_000)}Zoë`,
       Buffer.from(`${'Al\n'.repeat(99_000)}Zoë`),
     ],
+    ['UTF-8 with one short name', 'Zoé', Buffer.from('Zoé')],
     ['ASCII', 'Al', Buffer.from('Al')],
     ['ASCII that starts like an image', 'BM 2027\nAl', Buffer.from('BM 2027\nAl')],
     ['UTF-16 LE', mixed, utf16(`\uFEFF${mixed}`)],
@@ -44,8 +46,17 @@ describe('a text file', () => {
     ['UTF-16BE', mixed, utf16(mixed).swap16()],
     ['Windows-1251', russian, toWindows1251(russian)],
     ['Windows-1251', 'Вера Орлова', toWindows1251('Вера Орлова')],
+    ['Windows-1251', 'Ян Ли,jan@pve', toWindows1251('Ян Ли,jan@pve')],
   ])('in %s is read, and the encoding is named', async (encoding, text, bytes) => {
     expect(await read(bytes)).toEqual({ text, warnings: [expect.stringContaining(encoding)] });
+  });
+
+  it('in Windows-1252 is read however few names it has', async () => {
+    const first = ['Chloé', 'Zoé', 'Noé', 'Inès', 'Raúl', 'Niccolò', 'Conceição', 'ÉLOÏSE', 'Iván', 'Ana'];
+    const last = ['Roy', 'Lê', 'Peña', 'Ruíz', 'Calò', 'Sá', 'Côté', 'Sääski', 'Ávila'];
+    const lists = first.flatMap((given) => last.map((family) => `${given} ${family}`));
+    const misread = lists.filter((text) => readText(latin1(text)).text !== text);
+    expect(misread).toEqual([]);
   });
 
   it.each([
