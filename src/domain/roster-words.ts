@@ -12,9 +12,10 @@ const headings = {
   /** The full name, or its other part beside a first or last name. */
   name: /^(name|nom)$/,
   /** Without a last name beside it, this is the whole name. */
-  firstName: /^(first(name)?|givenname|forename|vorname|prenom|nombre|nome|voornaam|imie|imya)$/,
+  firstName: /^((name)?first(name)?|givenname|forename|vorname|prenom|nombre|nome|voornaam|imie|imya)$/,
+  /** A comma also splits "Name (Last, First)" into this and a first name. */
   lastName:
-    /^(last(name)?|surname|familyname|(nach|zu|familien)name|nomdefamille|apellidos?|cognome|sobrenome|achternaam|nazwisko|familiya)$/,
+    /^((full)?name)?(last(name)?|surname|familyname|(nach|zu|familien)name|nomdefamille|apellidos?|cognome|sobrenome|achternaam|nazwisko|familiya)$/,
   fullName:
     /^(names|(full|display|sortable|anzeige|schuler|teilnehmer)name|(name)?(first(name)?(and)?(last(name)?|surname)|(last(name)?|surname)(and)?first(name)?)|vor(name)?(und)?(nach)?name|(nach|familien)?name(und)?vorname|vollstandigername|nom(complet|(et)?prenom)|prenom(et)?nom|nom(bre|e)completo|nombrey?apellidos?|apellidosy?nombres?|cognomee?nome|nomee?cognome|naam|imiei?nazwisko|nazwiskoi?imie|fio|familiyaimya(otchestvo)?)$/,
   /** Usually the full name, but these words also occur as titles, as roles and above IDs. */
@@ -30,7 +31,7 @@ const kinds = Object.keys(headings).filter((kind): kind is Heading => kind in he
 
 /** The words around a heading that say whose name it is, as in "Student First Name" or "What is your name?". */
 const owner =
-  /^(students?|pupils?|participants?|learners?|(whatis)?your|dein|ihr)(?=.{3})|(ofstudent|desschulers|deleleve|delalumno)$/;
+  /^(students?|pupils?|participants?|learners?|legal|(whatis)?your|dein|ihr)(?=.{3})|(ofstudent|desschulers|deleleve|delalumno)$/;
 const remark = /(required|optional|readonly)$/;
 
 /** Reduces a cell to lowercase ASCII letters and digits. */
@@ -70,6 +71,7 @@ export function isLogin(cell: string): boolean {
 }
 
 const month = String.raw`(jan|ene|f[eé][bv]|m[aä]r|mrz|a[pvb]r|ma[iy]|ju[iln]|aug|ao[uû]|ago|sep|o[ck]t|nov|d[eéi][cz])\p{L}{0,6}`;
+const weekday = /^(\p{L}{3,6}(day|tag)|mittwoch),? (?=\d+\W+\w+\W+\d)/iu;
 const numbersAndDates = [
   // Exports write `="007"` to keep leading zeros. Any other formula is text.
   /^(?!=[^"])[^\p{L}\d]*\d\P{L}*$/u,
@@ -81,12 +83,13 @@ const numbersAndDates = [
 ];
 
 export function isNumberOrDate(cell: string): boolean {
-  return numbersAndDates.some((pattern) => pattern.test(cell));
+  const value = cell.replace(weekday, '');
+  return numbersAndDates.some((pattern) => pattern.test(value));
 }
 
 /** The labels of rows that grade books and spreadsheets add, as `toKey` returns them. */
 const summary =
-  /^((max(imum)?)?points(possibles?)?|(mogliche)?punkte|puntos(posibles)?|(due)?date|datum|fecha|(grand)?total(students)?|sum(me)?|count|gesamt(durchschnitt)?|anzahl|(overall|class)?average|(klassen)?durchschnitt|mittelwert|moyenne|promedio)\d*$/;
+  /^((max(imum)?)?points(possibles?)?|(mogliche)?punkte|puntos(posibles)?|(due)?date|datum|fecha|(grand)?total(students)?|sum(me)?|count|gesamt(durchschnitt)?|anzahl|(overall|class)?average|mean|median|m(ax|in)imum|(klassen)?durchschnitt|mittelwert|moyenne|promedio)\d*$/;
 const footer =
   /^((exported|generated|printed|created|downloaded|erstellt|exportiert|gedruckt|stand|page|seite)\b.*[\d:]|\d+ (students?|participants?|rows?|records?|schüler|teilnehmer)( in total)?$)/i;
 /** A comment, a rule or the fence of a Markdown code block. */
@@ -103,7 +106,7 @@ const titles = [
   // A label such as "Teacher: Kern".
   /:(\s|$)/,
   // The number of a course, a year, or a class such as 7a.
-  /\p{L}.*\s(\d{3,4}|\d{1,2}[a-z])\b/iu,
+  /\p{L}.*\s\d{3,4}\b|\b[A-Z]{2,4}-?\d{3}\b|(^|\s)\d{1,2}[a-zA-Z]\b/u,
 ];
 
 /** Returns whether the first cell of a row describes the list, as "Class list" and "Linux 101" do. */

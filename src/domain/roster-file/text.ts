@@ -1,6 +1,8 @@
 import { chardet } from 'jschardet';
 import { createTooLargeError, maxRosterLength, RosterFileError, type RosterFile } from './contents.ts';
 
+const lineFeed = 0x0a;
+
 /** The detector's names of the Unicode encodings, with their labels for `TextDecoder`. */
 const unicodeLabels: Readonly<Record<string, string>> = {
   ascii: 'utf-8',
@@ -42,13 +44,24 @@ export function readText(bytes: Uint8Array): RosterFile {
   const isGuess = label !== 'utf-8' && encoding !== 'utf-16';
   const name = decoder.encoding.toUpperCase().replace('WINDOWS', 'Windows');
   const warning = `The file was read as ${name}. If names look wrong, save it as UTF-8 or .xlsx.`;
+  const text = decode(decoder, bytes);
+  // One stray NUL can make any text pass for UTF-16, which then has lost its line ends.
+  if (isGuess && bytes.includes(lineFeed) && !text.includes('\n')) throw createUnreadableError();
+  return { text, warnings: isGuess ? [warning] : [] };
+}
+
+function decode(decoder: InstanceType<typeof TextDecoder>, bytes: Uint8Array): string {
   try {
-    return { text: decoder.decode(bytes), warnings: isGuess ? [warning] : [] };
+    return decoder.decode(bytes);
   } catch (cause) {
-    throw new RosterFileError(
-      'UNSUPPORTED_FORMAT',
-      'The file is neither readable text nor an .xlsx workbook. Save it as .xlsx, or as CSV in UTF-8.',
-      { cause },
-    );
+    throw createUnreadableError(cause);
   }
+}
+
+function createUnreadableError(cause?: unknown): RosterFileError {
+  return new RosterFileError(
+    'UNSUPPORTED_FORMAT',
+    'The file is neither readable text nor an .xlsx workbook. Save it as .xlsx, or as CSV in UTF-8.',
+    { cause },
+  );
 }

@@ -75,7 +75,10 @@ function areStudents(rows: readonly Row[]): boolean {
   return rows.length > 0 && rows.every((cells) => cells.some(isLogin) && !cells.some(isLabel));
 }
 
-/** Finds headings in any language: a row of words, one of which has only numbers, dates or logins below it. */
+/**
+ * Finds headings in any language: a row of words, one of which has only numbers, dates or logins below it. A first
+ * row with a cell such as "Trainee name" counts too.
+ */
 function findUnknownHeadings(rows: readonly Row[], { hasHeader, realm }: RosterOptions): number | undefined {
   const width = Math.max(0, ...rows.map((cells) => cells.length));
   const lastNarrow = rows.findLastIndex((cells) => countFilled(cells) < 2);
@@ -88,7 +91,8 @@ function findUnknownHeadings(rows: readonly Row[], { hasHeader, realm }: RosterO
     if (index === rows.length - 1 || !/^[^a-z\d]\D*$/.test(rows[index]?.[column] ?? '')) continue;
     if (index > lastNarrow && (firstLogin === -1 || index < firstLogin)) return index;
   }
-  return hasHeader && rows.length > 0 ? 0 : undefined;
+  const saysName = rows.length > 1 && firstLogin !== 0 && rows[0]?.some((cell) => /\sname$/i.test(cell));
+  return (hasHeader ?? saysName) && rows.length > 0 ? 0 : undefined;
 }
 
 function countFilled(cells: Row): number {

@@ -1,6 +1,6 @@
 /** Splits the text of a roster into title rows, headings and rows of cells. */
 import { CsvError, parse } from 'csv-parse/sync';
-import { toKey } from '../../domain/roster-words.ts';
+import { isLogin, toKey } from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import { maxStudents, type RosterOptions } from './input.ts';
 import { findHeader, type Header } from './roster-header.ts';
@@ -51,9 +51,13 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
   const text = dropEmptyEnd(lines.slice(hint.length));
   const lastTitle = findLastTitleLine(text.split('\n', maxRows), options);
   const list = text.split('\n').slice(lastTitle).join('\n');
-  const reading = declared
-    ? readWith(declared, text, options)
-    : (chooseByHeadings(text, options) ?? readWith(findFirstDelimiter(list), text, options));
+  const read = (delimiter: string) => {
+    const reading = readWith(delimiter, text, options);
+    const isTitle = !options.hasHeader && hasTitleAsHeader(reading, lastTitle);
+    return isTitle ? { ...reading, header: undefined } : reading;
+  };
+  const candidates = declared ? [] : delimiters.filter((delimiter) => text.includes(delimiter));
+  const reading = chooseByHeadings(candidates.map(read)) ?? read(declared ?? findFirstDelimiter(list));
   if (reading.error) throw reading.error;
   const titles = reading.header
     ? reading.rows.slice(0, reading.header.index)
@@ -75,11 +79,15 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
   };
 }
 
+/** A title can pass for unknown headings, or for the heading of one column, as "Students" does above names and logins. */
+function hasTitleAsHeader({ rows, header }: Reading, lastTitle: number): boolean {
+  const [row, next] = header ? rows.slice(header.index) : [];
+  if (!row || row.line > lastTitle) return false;
+  return header?.score === 0 || (row.cells.length === 1 && isLogin(next?.cells[1] ?? ''));
+}
+
 /** Takes the delimiter that gives the clearest headings, because a title or a name can contain another one. */
-function chooseByHeadings(text: string, options: RosterOptions): Reading | undefined {
-  const readings = delimiters
-    .filter((delimiter) => text.includes(delimiter))
-    .map((delimiter) => readWith(delimiter, text, options));
+function chooseByHeadings(readings: readonly Reading[]): Reading | undefined {
   const score = ({ header }: Reading) => header?.score ?? 0;
   const width = ({ rows, header }: Reading) => rows[header?.index ?? 0]?.cells.length ?? 0;
   const [best] = readings

@@ -1,5 +1,12 @@
 /** Finds the title lines of a roster that has no headings to mark where they end. */
-import { isLogin, isNumberOrDate, isSummary, isTitle, toKey } from '../../domain/roster-words.ts';
+import {
+  isLogin,
+  isNumberOrDate,
+  isSummary,
+  isTitle,
+  readHeading,
+  toKey,
+} from '../../domain/roster-words.ts';
 import type { RosterOptions } from './input.ts';
 
 interface Line {
@@ -55,7 +62,7 @@ function describeLine(line: string, number: number, { realm }: RosterOptions): L
     number,
     text,
     hasLogin: cells.some(isLogin) || (Boolean(realm) && /^[a-z]\S*$/.test(second)),
-    isTitle: isTitle(text) && !isSurname,
+    isTitle: (isTitle(text) && !isSurname) || (cells.length === 1 && readHeading(text) !== undefined),
     isFiller: cells.every((cell) => isNumberOrDate(cell) || isSummary(cell)),
   };
 }

@@ -147,6 +147,11 @@ describe('a file is refused with the cause', () => {
       () => buildWorkbook({ A: toRows([['Read me']]), B: toRows([['Bo']]) }),
       'SHEET_UNCLEAR',
     ],
+    [
+      'UTF-8 with a stray NUL',
+      () => Buffer.from('Jörg Weiß,jo@pve\nZoé Roy\0,zoe@pve\nMia Roth,mia@pve\n'),
+      'UNSUPPORTED_FORMAT',
+    ],
     ['an encrypted workbook', () => compoundFile('EncryptedPackage'), 'FILE_ENCRYPTED'],
     ['.xls', () => compoundFile('Workbook'), 'UNSUPPORTED_FORMAT', /\.xls\b/],
     ['.ods', () => zipSync({ 'content.xml': strToU8('<a/>') }), 'UNSUPPORTED_FORMAT', /\.ods/],

@@ -74,6 +74,16 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['any title apart from logins', 'Networks\n\nMia Roth,mia@pve\nBo,bo@pve', [mia, 'Bo|bo@pve']],
   ['a title above chosen columns', 'Kurs 7a\n1;Mia Roth\n2;Bo', ['Mia Roth', 'Bo'], { nameColumns: ['2'] }],
   ['a title above an empty line among students', 'Kurs 7a\nAl\n\nBo\nCy', ['Al', 'Bo', 'Cy']],
+  ['a title as wide as the list', 'Kurs 7a, Herbst\nMia Roth,mia@pve', [mia]],
+  ['a label above logins', 'Kurs:;Linux\nMia Roth;mia@pve', [mia]],
+  ['a heading as the title of two columns', 'Students\nMia Roth,mia@pve', [mia]],
+  ['codes as titles', 'CS101\n7a\nMia Roth', ['Mia Roth']],
+  ['an unquoted "Name (Last, First)"', 'Student Name (Last, First)\nRoth, Mia', ['Mia Roth']],
+  ['"Name (First)"', 'Name (Last),Name (First)\nRoth,Mia', ['Mia Roth']],
+  ['legal names', 'Legal First Name,Legal Last Name\nMia,Roth', ['Mia Roth']],
+  ['an unknown kind of name', 'Trainee name\nMia Roth', ['Mia Roth']],
+  ['statistics', 'Name,Quiz\nMax,3\nMin,1\nMaximum,3\nMedian,2\nMean,2', ['Max', 'Min']],
+  ['a date with its weekday', 'Name\nWednesday 3 February 2027\nAl\nBo', ['Al', 'Bo']],
   ['a title and a footer', 'Kurs 7a\nBo\nExported: 3 Feb 2027', ['Bo']],
   ['a first student without a login', 'Al\nMia Roth,mia@pve\nBo,bo@pve', ['Al', mia, 'Bo|bo@pve']],
   ['numbered names', 'Desk 101\nDesk 102\nSpare', ['Desk 101', 'Desk 102', 'Spare']],
@@ -112,6 +122,7 @@ test.each<[string, string, string[], RosterOptions?]>([
 
 test.each<[string, string, string[], RosterOptions?]>([
   ['an unknown heading beside logins', 'Kurs;Wer;Login\n7a;Mia Roth;mia@pve', ['Kurs', 'Wer', 'Login']],
+  ['unknown kinds of names', 'Team name;Trainee name\nRed;Mia Roth', ['Team name', 'Trainee name']],
   ['unknown headings above numbers', 'Nro;Nimi\n1;Mia Roth', ['Nro', 'Nimi']],
   [
     'unknown headings above addresses',
