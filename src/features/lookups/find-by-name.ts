@@ -104,7 +104,8 @@ export async function listTemplatesByName(
   { store, now }: LookupContext,
   filter: ClusterFilter & { readonly name: string },
 ): Promise<ServableTemplate[]> {
-  const found = await findTemplatesByName(store.prisma, filter);
+  const matches = await findTemplatesByName(store.prisma, filter);
+  const found = matches.toSorted((a, b) => Number(a.hasStaleBase) - Number(b.hasStaleBase));
   // An evaluation is costly, and most names have one original.
   if (new Set(found.map(getOriginalVmid)).size <= 1) return found;
   // The unscoped evaluation only sorts templates that the caller may read.

@@ -37,6 +37,7 @@ const columns = {
   sourceVmid: true,
   buildId: true,
   integrity: true,
+  hasStaleBase: true,
   storageNames: true,
   cloneStorageNames: true,
   lastVerifiedAt: true,

@@ -168,7 +168,7 @@ function listUnneededCopies(
     base.copies.filter((copy) => copy.node === node),
     {
       integrity: base.integrity,
-      hasOriginal: base.node === node,
+      hasOriginal: base.node === node && !base.hasStaleBase,
       reachesSharedOriginal: exclusion?.code === 'SHARED_STORAGE' && isUsable,
       demand: undefined,
       aliasHolders: undefined,

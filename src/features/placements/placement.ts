@@ -81,7 +81,7 @@ export interface Placement extends StatusWithReason {
 
 /**
  * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
- * an additional replica because the template's version has several aliases.
+ * an additional replica because the template's version has several aliases, or because the original `hasStaleBase`.
  */
 export interface MissingReplica extends StatusWithReason {
   readonly cause?: Cause;
@@ -118,7 +118,7 @@ type PlacementGuest = Pick<
 
 /** The input of `computePlacement`. */
 export interface PlacementFacts {
-  readonly original: PlacementGuest & { readonly isRevoked: boolean };
+  readonly original: PlacementGuest & { readonly isRevoked: boolean; readonly hasStaleBase?: boolean };
   /** Whether the original's node is online, and its volumes are on shared storage. */
   readonly isShared: boolean;
   readonly node: SnapshotNode;
@@ -152,9 +152,11 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const stale = replicas.filter((replica) => !isUpToDate(replica));
   const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
   const bestReplica = upToDate.find((replica) => !findUnusableReason(replica)) ?? upToDate[0] ?? unusable;
-  const guest = hasOriginal ? original : bestReplica;
+  const prefersReplica = original.hasStaleBase && upToDate.some((replica) => !findUnusableReason(replica));
+  const guest = hasOriginal && !prefersReplica ? original : bestReplica;
 
-  // A node that has the template may still lack a replica for an alias. That does not change its status.
+  // A node that has the template may still lack a replica, for an alias or beside a stale base. That does not change
+  // its status.
   const hasTemplate = hasOriginal || upToDate.length > 0;
   const lacksReplica = !hasTemplate || (!exclusion && upToDate.length < requirement.replicas);
   const missingReplica = lacksReplica ? describeMissingReplica(facts, unusable) : undefined;

@@ -68,14 +68,14 @@ export function isUpToDate({ state, integrity }: Replica): boolean {
 
 /**
  * Returns whether an original makes the replicas of `source` on its own node unnecessary. It must be able to stand in
- * for `source`, and be either `source` itself or newer.
+ * for `source`, be either `source` itself or newer, and give its clones the disks that it has now.
  */
 export function canReplaceReplica(
   original: ProfiledOriginal & { withdrawal?: string },
   source: ProfiledOriginal,
   policy: ReplicationPolicy,
 ): boolean {
-  if (original.withdrawal || !canStandIn(original, source, policy)) return false;
+  if (original.withdrawal || original.hasStaleBase || !canStandIn(original, source, policy)) return false;
   return original.vmid === source.vmid || isNewer(original.profile, source.profile);
 }
 

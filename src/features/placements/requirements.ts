@@ -64,7 +64,7 @@ export interface RequirementContext {
 }
 
 export interface Requirement {
-  /** The number of current replicas that the node needs. The original itself serves its own node. */
+  /** The number of current replicas that the node needs. The original serves its own node, unless it `hasStaleBase`. */
   readonly replicas: number;
   /** Why the node needs no replica. If this is set, `replicas` does not apply. */
   readonly exclusion: Reason | undefined;
@@ -91,7 +91,8 @@ export function findRequirement(
     (context.hasReplica(original.vmid, node)
       ? undefined
       : findDisplacement(original, context.requestedVmids));
-  const replicas = countNeededReplicas({ hasOriginal: original.node === node, demand: original.demand });
+  const hasOriginal = original.node === node && !original.hasStaleBase;
+  const replicas = countNeededReplicas({ hasOriginal, demand: original.demand });
   return { replicas, exclusion, servedBy: other?.vmid };
 }
 
@@ -168,7 +169,7 @@ function findSharedStorageExclusion(
 
 /**
  * Returns the template's storages if all of them are shared with the node and the policy sets `sharedStorage:
- * skip`, unless an alias needs a replica there.
+ * skip`, unless an alias needs a replica there or the template `hasStaleBase`.
  */
 export function findSharedStorages(
   original: RequiredOriginal,
@@ -176,7 +177,7 @@ export function findSharedStorages(
   { policy, findStorage }: RequirementContext,
 ): readonly StorageState[] | undefined {
   const { ownNode, everyNode } = original.demand ?? {};
-  if (policy.sharedStorage !== 'skip' || everyNode) return undefined;
+  if (policy.sharedStorage !== 'skip' || everyNode || original.hasStaleBase) return undefined;
   if (ownNode && (node === original.node || findNodeExclusion(policy, original.node ?? node)))
     return undefined;
   const find = (name: string) => findStorage(node, name);

@@ -15,6 +15,8 @@ export interface ProfiledOriginal extends SelectableTemplate {
   readonly node: string | null;
   readonly integrity: Integrity;
   readonly versionId?: number | null;
+  /** Whether its linked clones get an earlier state of its disks, so that its own node needs a replica too. */
+  readonly hasStaleBase?: boolean;
   /** For a link copy, the profile of its original. */
   readonly profile: TemplateProfile;
   /** Undefined unless it shares its name with another original. */

@@ -123,6 +123,7 @@ const templateColumns = {
   buildId: true,
   cloneStorageNames: true,
   onSharedStorage: true,
+  hasStaleBase: true,
   tags: true,
   pool: true,
 } as const;

@@ -82,6 +82,7 @@ export function original(version: number, change: Change = {}): SnapshotTemplate
     mayBeNewer: false,
     reopenedAt: null,
     hasLostMarker: false,
+    hasStaleBase: false,
     sourceGeneration: null,
     diskBytes: 1024n,
     storageNames: 'lvm',

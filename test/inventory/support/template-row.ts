@@ -53,6 +53,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     cloneStorageNames: null,
     onSharedStorage: null,
     linkedClones: null,
+    hasStaleBase: false,
     cores: null,
     memoryBytes: null,
     osType: null,

@@ -33,6 +33,7 @@ export function chooseForNode(
   });
   const preferences: ((choice: Choice) => boolean)[] = [
     ({ blocker }) => !blocker,
+    ({ template }) => !template.hasStaleBase,
     ({ template }) => preferredIds.includes(template.id),
     ({ template }) => template.node === node,
     // A node whose state is unknown is no blocker, but it may be off.

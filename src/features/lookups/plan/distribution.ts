@@ -5,7 +5,7 @@ import type { CheckedTemplate, ServableTemplate } from './types.ts';
 
 /** The locations of an original and its replicas. */
 export interface Distribution {
-  /** Not among the instances if it has lost a disk. */
+  /** Not among the instances if it has lost a disk, or if it `hasStaleBase` and its node has a replica. */
   readonly original: ServableTemplate;
   /** The original, its replicas sorted by ID, and then any stand-ins. Excludes class templates. */
   readonly instances: readonly ServableTemplate[];
@@ -39,9 +39,10 @@ export function toDistribution(
   if (!original) return null;
   const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
   const others = originals.filter((row) => !isSameCluster(row, original));
+  const hasBetterReplica = original.hasStaleBase && replicas.some(({ node }) => node === original.node);
   return {
     original,
-    instances: original.integrity === 'DISK_MISSING' ? replicas : [original, ...replicas],
+    instances: original.integrity === 'DISK_MISSING' || hasBetterReplica ? replicas : [original, ...replicas],
     otherClusters: [
       ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
     ],

@@ -48,6 +48,7 @@ export type ServableTemplate = Pick<
   | 'node'
   | 'isReplica'
   | 'isClassTemplate'
+  | 'hasStaleBase'
   | 'sourceVmid'
   | 'sourceGeneration'
   | 'buildId'

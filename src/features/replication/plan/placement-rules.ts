@@ -55,7 +55,7 @@ export function evaluatePlacement(
   const pair = { source, node: node.name };
   const classes = classifyNodeReplicas(pair, { input, model });
   const current = [...classes.current, ...classes.surplus];
-  const present = isOwnNode ? source : current[0];
+  const present = isOwnNode && !source.row?.hasStaleBase ? source : current[0];
   const { replicas: needed, exclusion } = findNodeRequirement(pair, { input, model });
   const isComplete = current.length >= needed || exclusion !== undefined;
   const common = { sourceVmid: source.vmid, sourceName: getProxmoxName(source), node: node.name };
@@ -107,6 +107,7 @@ function toRequiredOriginal(source: PlanTemplate, input: PlanInput): RequiredOri
   return {
     ...source,
     isClassBase: lineage.role === 'class-base',
+    hasStaleBase: row?.hasStaleBase,
     storages: observed ? listCloneStorages(disks) : readCloneStorages(row),
     withdrawal: input.retired.has(vmid) ? 'RETIRED' : input.revoked.has(vmid) ? 'REVOKED' : undefined,
     demand: input.aliases.get(vmid),

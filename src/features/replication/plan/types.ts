@@ -220,6 +220,7 @@ export interface PlanRow
   tags?: string;
   pool?: string | null;
   onSharedStorage?: boolean | null;
+  hasStaleBase?: boolean;
   cloneStorageNames?: string | null;
   storageNames?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */

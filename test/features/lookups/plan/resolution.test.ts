@@ -18,6 +18,7 @@ const instance = {
   proxmoxName: 'x',
   clusterIp: null,
   isClassTemplate: false,
+  hasStaleBase: false,
   sourceVmid: 200,
   sourceGeneration: null,
   buildId: null,

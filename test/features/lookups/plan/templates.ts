@@ -12,6 +12,7 @@ export function template(id: number, change: Partial<CheckedTemplate> = {}): Che
     node: 'pve1',
     isReplica: false,
     isClassTemplate: false,
+    hasStaleBase: false,
     sourceVmid: null,
     sourceGeneration: null,
     buildId: 'a',
