@@ -27,6 +27,7 @@ export const gateTests = {
     'features/families/handlers/',
     'features/replication/{excluded-replicas,restored-database,reused-vmid}.',
     'features/classes/untracked-guests.',
+    'inventory/exposure.',
     'portal/safety-checks.',
     'features/status/guarded-destroy.',
     'guests/removal/',

@@ -91,9 +91,9 @@ export {
 } from './preconditions/dependents.ts';
 export {
   choosePool,
+  findExposureBlocker,
   listAccessWarnings,
   listPreviousImageWarnings,
-  locateOriginal,
   type PoolChoice,
 } from './preconditions/exposure.ts';
 export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';

@@ -5,6 +5,7 @@
  */
 import type { Template } from '../../prisma/types.ts';
 import { toSettingsWithoutBaseline } from './earlier-forms.ts';
+import { isExposed } from './exposure.ts';
 import { isCopiedDisk, isDataDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';
@@ -294,7 +295,7 @@ function describeMissingDisks(drives: readonly string[]): Drift {
 }
 
 function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): Drift | undefined {
-  return row?.integrity === integrity
+  return row?.integrity === integrity && !isExposed(row)
     ? { integrity, integrityCode: row.integrityCode, integrityDetail: row.integrityDetail ?? null }
     : undefined;
 }

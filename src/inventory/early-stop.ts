@@ -99,10 +99,11 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
  * included by default. A newly added field can therefore cause needless full scans, but never a missed change.
  */
 function digestObservation(observation: ClusterObservation): string {
-  const { nodes, storages, guests, templates } = observation;
+  const { access, nodes, storages, guests, templates } = observation;
   return digest({
     ...observation,
     at: 0,
+    access: { ...access, permissions: 0 },
     nodes: nodes.map((node) => ({ ...node, memoryUsed: 0 })),
     storages: storages.map((storage) => ({ ...storage, total: 0, available: 0 })),
     guests: guests.map((guest) => ({ ...guest, running: false })),

@@ -1,7 +1,8 @@
 import type { Integrity, IntegrityCode } from '../../prisma/types.ts';
 import { checkDrift, followsSource, type DriftRow } from './drift.ts';
+import { checkExposure } from './exposure.ts';
 import { isDataDisk } from './lineage/generation.ts';
-import type { Lineage } from './lineage/lineage.ts';
+import type { Lineage, PolicyRules } from './lineage/lineage.ts';
 import {
   readProfile,
   toCandidateFacts,
@@ -32,13 +33,21 @@ export interface IntegrityContext {
   rows: ReadonlyMap<number, IntegrityRow>;
   lineages: ReadonlyMap<number, Lineage>;
   findFamily?: FamilyLookup;
+  policyRules?: PolicyRules;
 }
 
 /** Returns a template's integrity problem, or undefined if the rule finds none. */
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrust, checkDataDisk, checkDrift];
+const rules: readonly IntegrityRule[] = [
+  checkProof,
+  checkTrust,
+  checkRemoteTrust,
+  checkDataDisk,
+  checkDrift,
+  checkExposure,
+];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not

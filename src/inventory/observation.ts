@@ -3,7 +3,9 @@ import { parseProblemCode } from '../domain/problem-codes.ts';
 import type { Reason } from '../domain/reason.ts';
 import type { TrustRule } from '../domain/trust.ts';
 import { HubError, describeError } from '../lib/hub-error.ts';
+import type { Permissions } from '../proxmox/endpoints/access.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
+import type { GuestAccess } from '../proxmox/guest-access.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
@@ -190,6 +192,15 @@ export interface LinkedOriginal extends Template {
 /** An index for `findLinkedOriginal`. */
 export type LinkedOriginals = ReadonlyMap<string, LinkedOriginal>;
 
+/** Who may use which guest. */
+export interface ObservedAccess {
+  guests: GuestAccess | 'forbidden';
+  /** Those of Template Hub's own account. */
+  permissions: Permissions;
+  /** Whether a guest that is listed in no pool may be in one that the account cannot see. */
+  hidesPools: boolean;
+}
+
 /** The result of one cluster scan, including its failures. Lists are sorted by name or VMID. */
 export interface ClusterObservation {
   clusterId: string;
@@ -215,6 +226,8 @@ export interface ClusterObservation {
   trust?: TrustRule;
   /** The originals that links may have copied to this cluster. Set by `proveObservation`. */
   originals?: LinkedOriginals;
+  /** Set by `addAccess`. */
+  access?: ObservedAccess;
   nodes: ObservedNode[];
   storages: ObservedStorage[];
   guests: ObservedGuest[];

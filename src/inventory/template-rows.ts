@@ -26,10 +26,19 @@ export function whereInCluster({ id, host }: ClusterKey) {
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,
-): Promise<Pick<TemplateRow, 'vmid' | 'configDigest' | 'integrity' | 'diskCreatedAt'>[]> {
+): Promise<
+  Pick<TemplateRow, 'vmid' | 'isReplica' | 'configDigest' | 'integrity' | 'integrityCode' | 'diskCreatedAt'>[]
+> {
   return database.template.findMany({
     where: { ...whereInCluster(cluster), state: { not: 'MISSING' } },
-    select: { vmid: true, configDigest: true, integrity: true, diskCreatedAt: true },
+    select: {
+      vmid: true,
+      isReplica: true,
+      configDigest: true,
+      integrity: true,
+      integrityCode: true,
+      diskCreatedAt: true,
+    },
     distinct: 'vmid',
     orderBy: { vmid: 'asc' },
   });

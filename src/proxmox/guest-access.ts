@@ -4,6 +4,7 @@
  * @see Proxmox VE Administration Guide, "Permission Management", "Inheritance"
  */
 import { getAccountUser } from '../domain/account.ts';
+import { digest } from '../lib/digest.ts';
 import type { ProxmoxClient } from './client.ts';
 import { listAcl, listRoles, listUsers, type AclEntry, type Permissions } from './endpoints/access.ts';
 import { isProxmoxError } from './errors.ts';
@@ -31,6 +32,8 @@ export interface HeldPrivilege {
 }
 
 export interface GuestAccess {
+  /** Changes whenever an entry, a role or a user does. */
+  readonly digest: string;
   /** Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. */
   listExcess(guest: GuestLocation, other: GuestLocation): readonly HeldPrivilege[];
   /** Lists the users and tokens that may create, convert and delete `guest`, but not every guest. */
@@ -102,6 +105,8 @@ export function createGuestAccess({ entries, roles, users }: AccessRules): Guest
       ),
     );
   return {
+    // Proxmox lists them in varying order.
+    digest: digest([entries, roles, users].map((list) => list.map(digest).sort())),
     listLimitedAccounts: (guest) =>
       limitedCache.getOrInsertComputed(toPaths(guest).join(' '), () =>
         users.flatMap((user) => [...listAllocating(user, guest).difference(listAllocating(user, {}))]),

@@ -4,43 +4,34 @@ import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile } from '../../inventory/lineage/profile.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
-import { digest } from '../../lib/digest.ts';
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { readGuestAccess } from '../../proxmox/guest-access.ts';
+import type { ObservedAccess } from '../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import { findReplacingVmid, listAccessDifferences } from './checks/access.ts';
 import { accessTitles } from './results.ts';
 import type { ScanFinding } from './scan-findings.ts';
 
-const intervalMs = 60 * 60_000;
-
-/**
- * Creates a check that runs hourly, and when templates appear, disappear or change pools. It costs up to four requests,
- * and returns undefined if it is not due or a request has failed.
- */
+/** Creates a check that runs whenever a scan has read the permissions anew (see `addAccess`). Otherwise it returns undefined. */
 export function createAccessCheck(
   loadFamilyLookup: (clusterId: string) => Promise<FamilyLookup>,
 ): (scan: RecordedScan, policy: ReplicationPolicy) => Promise<ScanFinding[] | undefined> {
-  const checks = new Map<string, { at: number; inputs: string }>();
+  const checks = new Map<string, { access?: ObservedAccess; pool?: string }>();
   return async (scan, policy) => {
-    const { clusterId, at, templates } = scan.observation;
-    const inputs = digest([policy.pool, templates.map(({ vmid, pool }) => `${vmid} ${pool}`).sort()]);
+    const { clusterId, access } = scan.observation;
     const last = checks.get(clusterId);
-    if (last?.inputs === inputs && Math.abs(at - last.at) < intervalMs) return undefined;
+    if (last && last.access === access && last.pool === policy.pool) return undefined;
     const findings = await readAccessFindings(scan, policy, await loadFamilyLookup(clusterId));
-    if (findings) checks.set(clusterId, { at, inputs });
+    if (findings) checks.set(clusterId, { access, pool: policy.pool });
     return findings;
   };
 }
 
 async function readAccessFindings(
-  { store, client, observation, signal }: RecordedScan,
+  { store, client, observation }: RecordedScan,
   policy: ReplicationPolicy,
   findFamily: FamilyLookup,
 ): Promise<ScanFinding[] | undefined> {
-  const { clusterId } = observation;
+  const { clusterId, access } = observation;
   const select = { ...profileColumns, node: true, state: true, sourceVmid: true } as const;
   const readRows = (role: typeof whereReplica | typeof whereActsAsOriginal) =>
     store.prisma.template.findMany({
@@ -50,9 +41,7 @@ async function readAccessFindings(
     });
   const copies = await readRows(whereReplica);
   if (copies.length === 0) return [];
-  const permissions = await ignoreProxmoxError(getPermissions(client, { signal }));
-  const access = await readGuestAccess(client, permissions, signal);
-  if (access === 'unavailable') return undefined;
+  if (!access) return undefined;
   const sources = (await readRows(whereActsAsOriginal)).map((row) => ({
     vmid: row.vmid,
     name: row.name,
@@ -66,7 +55,7 @@ async function readAccessFindings(
       : (row.sourceVmid ?? undefined);
     return { vmid: row.vmid, node: row.node, pool: row.pool ?? undefined, sourceVmid, isPrevious };
   });
-  const facts = { access, permissions, isRoot: client.isRoot };
+  const facts = { access: access.guests, permissions: access.permissions, isRoot: client.isRoot };
   const differences = listAccessDifferences(facts, { sources, replicas }, policy);
   return [...Map.groupBy(differences, ({ code, vmid }) => `${code} ${vmid}`).values()].flatMap((group) =>
     group.slice(0, 1).map(({ code, vmid }) => ({

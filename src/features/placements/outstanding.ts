@@ -2,6 +2,7 @@
  * Lists the copies, updates, transfers and clean-ups that a cluster needs. `replication/plan/run-start.ts` decides
  * when this work starts a run.
  */
+import { isExposed } from '../../inventory/exposure.ts';
 import type { Blocker } from './blockers.ts';
 import type { WorkTarget } from './due-work.ts';
 import type { EvaluatedBase } from './evaluate-bases.ts';
@@ -164,7 +165,7 @@ function listCleanUps(cluster: ClusterEvaluation): OutstandingWork[] {
   // own, which a channel may need.
   const removable = [
     ...surplus,
-    ...(policy.outdated === 'replace' ? replaced : []),
+    ...(policy.outdated === 'replace' ? replaced : replaced.filter(isExposed)),
     ...bases.flatMap(({ unneeded }) => unneeded),
   ].filter(
     ({ sourceGeneration, integrity, hasLostMarker, mayBeNewer, versionId }) =>

@@ -1,4 +1,5 @@
 /** Classifies a node's replicas of one original. The planner and the evaluation share this rule. It is pure. */
+import { isExposed } from '../../inventory/exposure.ts';
 import { isNewer } from '../../inventory/lineage/successors.ts';
 import type { AliasDemand } from './aliases/alias.ts';
 import { hasDamagedName, isAliasName } from './names.ts';
@@ -9,6 +10,7 @@ import type { SnapshotTemplate } from './snapshot.ts';
 /** `state` is PRESENT if the replica was copied from the disks that its original has now. */
 interface Replica extends Pick<SnapshotTemplate, 'vmid' | 'state' | 'integrity'> {
   readonly assignedName?: string | null;
+  readonly integrityCode?: SnapshotTemplate['integrityCode'];
 }
 
 type ReplicaClass = 'current' | 'outdated' | 'replaced' | 'surplus';
@@ -32,7 +34,7 @@ export interface NodeFacts {
 
 /**
  * Classifies the replicas of one original on one node. The node needs all of them unless the original is verified, and
- * always needs a copy of the present build that someone has edited.
+ * always needs a copy of the present build that someone has edited. It never needs an exposed one.
  *
  * | The replica is  | The node needs it | The node has enough without it |
  * | --------------- | ----------------- | ------------------------------ |
@@ -54,7 +56,7 @@ export function classifyReplicas<Item extends Replica>(
     if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
     // This applies only after a rebuild. If only the settings differ, the replica is updated in place.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
-    return isRemovable && (isServed || isRebuiltShared) ? 'replaced' : 'outdated';
+    return isRemovable && (isServed || isRebuiltShared || isExposed(replica)) ? 'replaced' : 'outdated';
   });
   return { current: [], outdated: [], replaced: [], surplus: [], ...classes };
 }

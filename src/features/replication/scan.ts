@@ -7,6 +7,7 @@ import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
 import { recordObservation, type RecordSummary } from '../../inventory/record/recorder.ts';
+import { addAccess } from '../../inventory/scan/access.ts';
 import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
 import { readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { guardStore } from '../../jobs/index.ts';
@@ -53,7 +54,8 @@ async function readCluster(context: ReadContext, options: ReadOptions): Promise<
   const { clusterId } = options;
   const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const trust = await readTrustRule(store.prisma, clusterId);
-  return observeCluster({ ...options, known, trust, clock });
+  const observation = await observeCluster({ ...options, known, trust, clock });
+  return observation.reachable ? addAccess(observation, { ...options, known }) : observation;
 }
 
 /** Returns the store through which a scan writes. */

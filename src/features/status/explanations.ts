@@ -53,6 +53,10 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   FORMAT_NOT_CONVERTIBLE: ['Proxmox cannot move its disks between these types of storage'],
   // Guests and tasks
   NO_FREE_VMID: ['no VMID is free', 'widen the range of VMIDs'],
+  POOL_UNSAFE: [
+    'it could be open to more users than the original',
+    'correct the permissions as the details say',
+  ],
   VMID_FORBIDDEN: ['the datacenter forbids the VMID', 'check its option next-id'],
   VMID_RANGE_FORBIDDEN: ['next-id forbids the VMIDs in vmidRange', 'change or remove vmidRange'],
   LOCKED: ['a guest is locked'],

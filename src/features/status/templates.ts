@@ -5,6 +5,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import type { Reason } from '../../domain/reason.ts';
 import { cliStep, createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
+import { isExposed } from '../../inventory/exposure.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal, stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
@@ -55,6 +56,12 @@ const findings: Record<keyof typeof integrityProblems, string> = {
   OUTDATED: 'its original has changed',
 };
 
+function describeFinding(guest: TemplateRow, code: keyof typeof findings): string {
+  if (isExposed(guest)) return 'it is open to more users than its original';
+  const isUntrustedCopy = code === 'UNTRUSTED' && getTemplateRole(guest) !== 'original';
+  return isUntrustedCopy ? 'its original is not trusted' : findings[code];
+}
+
 /** Reports the templates that are not served because they failed an integrity check. */
 const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) => {
   const { prisma, scope } = store;
@@ -104,8 +111,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
         : suggestRepair(guest, exclusion, scope?.clusters));
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
     const effect = isDoubtfulOriginal ? 'is not copied' : 'is out of service';
-    const isUntrustedCopy = code === 'UNTRUSTED' && getTemplateRole(guest) !== 'original';
-    const finding = isUntrustedCopy ? 'its original is not trusted' : findings[code];
+    const finding = describeFinding(guest, code);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,

@@ -5,34 +5,11 @@
 import type { Reason } from '../../domain/reason.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
-import type { GuestAccess, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
+import type { LocatedOriginal } from '../../inventory/exposure.ts';
+import type { AccessReading, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { lacksGuestPrivilege } from './blockers.ts';
 import { blockedBy } from './reasons.ts';
-
-interface Original extends GuestLocation {
-  vmid: number;
-  name: string;
-}
-
-interface OriginalSource extends Omit<Original, 'pool'> {
-  observed?: { pool?: string };
-  row?: { pool?: string | null; sourceClusterId?: string | null };
-}
-
-/**
- * Returns the VMID and pool whose permissions define who is meant to use an original.
- *
- * A link copy acts as an original in its cluster, and belongs in the policy's pool. It may still be in no pool, because
- * adding it to one needs a further privilege (`PUT /pools`). Nobody has then chosen to hide it from the pool's users,
- * so it is treated as a member of the policy's pool.
- */
-export function locateOriginal(
-  { vmid, name, observed, row }: OriginalSource,
-  policy: { pool?: string },
-): Original {
-  return { vmid, name, pool: (observed ?? row)?.pool ?? (row?.sourceClusterId ? policy.pool : undefined) };
-}
 
 export interface PoolChoice {
   pool?: string;
@@ -41,30 +18,25 @@ export interface PoolChoice {
 
 /**
  * Chooses the pool for the copies of an original: the policy's pool, otherwise the original's pool, otherwise none. A
- * pool is skipped if it would give someone a privilege on the copies that they lack on the original, or if the account
- * may not read the permissions to check that.
+ * pool is skipped if it would give someone a privilege on the copies that they lack on the original, or if that cannot
+ * be checked.
  */
 export function choosePool(
   facts: Pick<ClusterFacts, 'access' | 'permissions' | 'isRoot'>,
-  original: Original,
+  original: LocatedOriginal,
   { pool: wanted = original.pool, vmidRange }: { pool?: string; vmidRange?: VmidRange },
 ): PoolChoice | { reason: Reason } {
   const { access } = facts;
   if (wanted === undefined || access === undefined) return { pool: wanted, warnings: [] };
   const copies = `Copies of ${original.name} (${original.vmid})`;
-  // A copy is never moved to another pool later. So after a temporary failure to read the permissions, wait instead of
-  // falling back to another pool.
-  if (access === 'unavailable')
-    return blockedBy('POOL_UNSAFE', `${copies} wait until the permissions on pool ${wanted} can be read`);
-  const safe = access === 'forbidden' ? [undefined] : listSafePools(access, original, wanted);
-  const usable = safe.filter(
+  const usable = listSafePools(access, original, wanted).filter(
     (pool) => !lacksGuestPrivilege(facts, requiredTo.createGuests, { pool, vmidRange }),
   );
   const [pool] = usable;
   if (pool === wanted) return { pool, warnings: [] };
   const cause =
-    access === 'forbidden'
-      ? `its permissions cannot be checked. Grant ${requiredTo.readCluster} on /access and below to the Proxmox account`
+    typeof access === 'string'
+      ? unreadableCauses[access]
       : `it would expose them to ${formatAccounts(access.listExcess({ pool: wanted }, original))}, who may not clone the original. To use the pool, let them clone it or remove their role on the pool`;
   return usable.length === 0
     ? blockedBy('POOL_UNSAFE', `${copies} can be created only in pool ${wanted}, but ${cause}`)
@@ -74,13 +46,39 @@ export function choosePool(
       };
 }
 
+const unreadableCauses = {
+  forbidden: `its permissions cannot be checked. Grant ${requiredTo.readCluster} on /access and below to the Proxmox account`,
+  unavailable: 'the request for its permissions has failed',
+};
+
+/** Refuses a replica that would be exposed even in the pool that `choosePool` has chosen. */
+export function findExposureBlocker(
+  { access }: Pick<ClusterFacts, 'access'>,
+  original: LocatedOriginal,
+  { pool }: PoolChoice,
+): Reason | undefined {
+  const exposed = typeof access === 'object' ? access.listExcess({ pool }, original) : [];
+  if (exposed.length === 0) return undefined;
+  const message = `Replicas of ${original.name} (${original.vmid}) would be open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Put the original in a pool on which they have NoAccess, or exclude the template`;
+  return { code: 'POOL_UNSAFE', message };
+}
+
 /**
  * Lists the safe choices among the wanted pool, the original's pool and no pool (undefined). The exposure of a choice
  * is the set of privileges that accounts would have on a copy but lack on the original. A pool is safe if it adds
  * nothing to the exposure of a copy in no pool. The smallest exposure comes first: a pool can reduce it through
  * NoAccess entries.
+ *
+ * Unreadable permissions block no copy. After a failed request, a copy joins its original, and the next scan checks it.
+ * If no scan will be able to, it joins that pool only if it cannot be made outside.
  */
-function listSafePools(access: GuestAccess, original: Original, wanted: string): (string | undefined)[] {
+function listSafePools(
+  access: AccessReading,
+  original: LocatedOriginal,
+  wanted: string,
+): (string | undefined)[] {
+  if (access === 'unavailable') return [original.pool, undefined];
+  if (access === 'forbidden') return [undefined, original.pool];
   const findExposure = (pool?: string) =>
     new Set(access.listExcess({ pool }, original).map(({ account, privilege }) => `${account} ${privilege}`));
   return [wanted, original.pool, undefined]
@@ -94,7 +92,7 @@ function listSafePools(access: GuestAccess, original: Original, wanted: string):
  */
 export function listAccessWarnings(
   { access }: Pick<ClusterFacts, 'access'>,
-  original: Original,
+  original: LocatedOriginal,
   replica: GuestLocation,
 ): Reason[] {
   if (typeof access !== 'object') return [];
@@ -107,7 +105,7 @@ export function listAccessWarnings(
     warnings.push({ code: 'GRANT_NOT_INHERITED', message });
   }
   if (exposed.length > 0) {
-    const message = `${replicas} are open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Put the original and its replicas in a pool on which they have NoAccess, or exclude the template and remove its replicas`;
+    const message = `${replicas} are open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Template Hub removes such a replica unless it is in use, edited or may be the last copy. Put the original and its replicas in a pool on which they have NoAccess`;
     warnings.push({ code: 'REPLICA_EXPOSED', message });
   }
   return warnings;
@@ -116,7 +114,7 @@ export function listAccessWarnings(
 /** Warns about accounts that can use a previous image, but not the original that replaced it. Nobody needs to clone it. */
 export function listPreviousImageWarnings(
   { access }: Pick<ClusterFacts, 'access'>,
-  original: Original,
+  original: LocatedOriginal,
   copy: GuestLocation,
 ): Reason[] {
   const exposed = typeof access === 'object' ? access.listExcess(copy, original) : [];

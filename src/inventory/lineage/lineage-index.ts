@@ -77,6 +77,7 @@ export type LineageTemplate = ProfiledTemplate &
 /** What lineage needs to know about the replication policy. */
 export interface PolicyRules {
   readonly keepPreviousDays?: number;
+  readonly pool?: string;
   /** Returns whether the policy replicates an original, at least on request. */
   isSelected(original: TemplateIdentity): boolean;
   /** Returns the name that the policy gives to an original's replica on a node. */

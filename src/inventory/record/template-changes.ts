@@ -108,6 +108,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     policyRules: input.policyRules,
   });
   const scanned = { templatesByVmid, gone, existingRows, at: observation.at };
+  const scan = { ...context, rows: existingRows, lineages };
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);
@@ -117,7 +118,6 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const state =
       (copy && findLinkedState(copy, observation.originals, findFamily)) ??
       computeState({ lineage, row, ...scanned });
-    const scan = { observation, templatesByVmid, rows: existingRows, lineages, findFamily };
     const columns = {
       reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
       orphanedAt: copy

@@ -1,6 +1,6 @@
 import { pack } from '../../lib/pack.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
-import type { TemplateDetails } from '../observation.ts';
+import type { ObservedAccess, TemplateDetails } from '../observation.ts';
 import { VolumeListings } from './schedule.ts';
 
 /** The fields of a guest's resource list entry that are compared to detect configuration changes. */
@@ -53,6 +53,8 @@ export interface TemplateCache {
   contradictions: ReadonlySet<string>;
   /** The pool of each possible template at the last scan, by VMID. */
   pools: ReadonlyMap<number, string | undefined>;
+  /** The last reading of the permissions, with its time and a digest of the templates that existed then. */
+  access?: { at: number; guests: string; access: ObservedAccess };
   /** See `withRequestedTemplates`. */
   requested: Set<number>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
@@ -87,8 +89,9 @@ export function createTemplateCache(): TemplateCache {
   };
 }
 
-/** Makes the next scan read every configuration and list the volumes, as it must when someone asks for it. */
-export function expireCache({ guests, listings }: TemplateCache): void {
+/** Makes the next scan read every configuration, the volumes and the permissions, as it must when someone asks for it. */
+export function expireCache({ guests, listings, access }: TemplateCache): void {
+  if (access) access.at = -Infinity;
   guests.expire();
   listings.expire();
 }

@@ -27,7 +27,9 @@ import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 import { summarizeScan } from './watch.ts';
 
 /** A template in the database that is not marked MISSING. */
-export interface TrackedTemplate extends Partial<Pick<TemplateRow, 'integrity' | 'diskCreatedAt'>> {
+export interface TrackedTemplate extends Partial<
+  Pick<TemplateRow, 'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt'>
+> {
   vmid: number;
   /** The recorded digest of the configuration. Null after a step has created or changed the template. */
   configDigest?: string | null;

@@ -1,6 +1,9 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { assert, expect, onTestFinished, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
+import { addAccess } from '../../../src/inventory/scan/access.ts';
+import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { observe, template } from '../replication/plan/support/observed.ts';
 import { openAfterBadBuild } from '../replication/support/recovery-lab.ts';
 import { buildWorld, clusterId } from '../replication/support/small-world.ts';
 
@@ -25,11 +28,13 @@ async function openReplicated(acl: ReturnType<typeof entry>[]) {
   return {
     ...lab,
     countAclRequests: () => paths.filter((path) => path.endsWith('/access/acl')).length,
+    client: server.clients.get(clusterId),
     scanAfter: async (ms: number) => {
       await lab.clock.advance(ms);
       await lab.drive(server.replicator.scan(clusterId));
       const problems = await listProblems(lab.store, lab.clock);
-      return problems.filter(({ severity }) => severity !== 'INFO');
+      // An exposed replica also has problems of its own, because it is out of service.
+      return problems.filter(({ severity, kind }) => severity !== 'INFO' && kind !== 'OUTDATED');
     },
   };
 }
@@ -39,7 +44,8 @@ const exposed = [
 ];
 
 test('replicas that a role on /vms exposes are reported until the cause ends', async () => {
-  const lab = await openReplicated([entry('/vms', 'PVETemplateUser'), denial]);
+  const lab = await openReplicated([entry('/vms', 'PVETemplateUser')]);
+  await lab.simulator.control({ do: 'set-acl', acl: denial });
   expect(await lab.scanAfter(20_000)).toMatchObject(exposed);
   expect(await lab.scanAfter(hourMs)).toMatchObject(exposed);
 
@@ -69,12 +75,26 @@ test('replicas in the pool of a user who is denied later are reported until the 
   expect(await lab.scanAfter(hourMs)).toEqual([]);
 });
 
-test('the ACL is read once an hour, and when the templates change', async () => {
-  const lab = await openReplicated([entry('/vms', 'PVETemplateUser'), denial]);
-  await lab.scanAfter(20_000);
-  const before = lab.countAclRequests();
-  for (let scans = 0; scans < 4; scans += 1) await lab.scanAfter(hourMs / 3);
-  expect(lab.countAclRequests() - before).toBe(1);
+test('the ACL is read once an hour, when the templates change, and while a replica is exposed', async () => {
+  const { client, ...lab } = await openReplicated([]);
+  assert(client);
+  const cache = createTemplateCache();
+  const countReads = async (minutes: number, pool?: string, integrityCode?: 'EXPOSED') => {
+    const before = lab.countAclRequests();
+    const templates = [template({ vmid: 100, node: 'pve1', more: { pool } })];
+    const known = [{ vmid: 101, isReplica: true, integrityCode }];
+    await lab.drive(addAccess(observe({ at: minutes * 60_000, templates }), { client, cache, known }));
+    return lab.countAclRequests() - before;
+  };
+  expect([await countReads(0), await countReads(59), await countReads(60)]).toEqual([1, 0, 1]);
+  expect([await countReads(61, 'gold'), await countReads(62, 'gold')]).toEqual([1, 0]);
+  expect(await countReads(63, 'gold', 'EXPOSED')).toBe(1);
+});
+
+test('the replicas of a deleted original are not reported as exposed', async () => {
+  const lab = await openReplicated([entry('/vms', 'PVETemplateUser')]);
+  await lab.simulator.control({ do: 'set-acl', acl: denial });
+  expect(await lab.scanAfter(20_000)).toMatchObject(exposed);
 
   await lab.simulator.control({ do: 'remove-guest', vmid: 9000 });
   expect(await lab.scanAfter(20_000)).toEqual([]);

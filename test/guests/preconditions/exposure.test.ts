@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import {
   choosePool,
+  findExposureBlocker,
   listAccessWarnings,
-  locateOriginal,
 } from '../../../src/guests/preconditions/exposure.ts';
+import { locateOriginal } from '../../../src/inventory/exposure.ts';
 import type { AclEntry } from '../../../src/proxmox/endpoints/access.ts';
 import { createGuestAccess } from '../../../src/proxmox/guest-access.ts';
 
@@ -65,15 +66,29 @@ test.each([
   expect(choosePool(toFacts(acl), original, { pool: 'copies' })).toEqual(expected);
 });
 
-test('a replica joins no pool that cannot be checked, and waits if it has to', () => {
+test("a replica joins no other pool than its original's if that cannot be checked", () => {
   const blocked = { reason: { code: 'POOL_UNSAFE' } };
   const forbidden = { access: 'forbidden', isRoot: false } as const;
   const unavailable = { access: 'unavailable', isRoot: false } as const;
   const permissions = { '/pool/copies': { 'VM.Allocate': true } };
   expect(choosePool(forbidden, original, {})).toEqual({ pool: undefined, warnings });
   expect(choosePool({ ...forbidden, permissions }, original, { pool: 'copies' })).toMatchObject(blocked);
-  expect(choosePool(unavailable, original, {})).toMatchObject(blocked);
+  expect(choosePool({ ...forbidden, permissions }, { ...original, pool: 'copies' }, {})).toEqual({
+    pool: 'copies',
+    warnings: [],
+  });
+  expect(choosePool(unavailable, original, {})).toEqual({ pool: original.pool, warnings: [] });
+  expect(choosePool(unavailable, original, { pool: 'copies' })).toEqual({ pool: original.pool, warnings });
   expect(choosePool(unavailable, { ...original, pool: undefined }, {})).toEqual({ warnings: [] });
+});
+
+test.each([
+  ['/vms staff Clone, /vms/100 ann@pve NoAccess', 'POOL_UNSAFE'],
+  ['/vms staff Backup, /vms/100 staff Look', 'POOL_UNSAFE'],
+  ['/vms staff Clone, /pool/lab/gold ann@pve NoAccess', undefined],
+  ['/vms staff Backup, /vms/100 staff Clone', undefined],
+])("with %s, a replica in its original's pool is refused with %s", (acl, code) => {
+  expect(findExposureBlocker(toFacts(acl), original, { pool: original.pool, warnings: [] })?.code).toBe(code);
 });
 
 test.each([

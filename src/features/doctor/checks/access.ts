@@ -1,12 +1,8 @@
 /** Compares who can use an original with who can use its replicas and previous images. */
 import type { Reason } from '../../../domain/reason.ts';
-import {
-  choosePool,
-  listAccessWarnings,
-  listPreviousImageWarnings,
-  locateOriginal,
-} from '../../../guests/index.ts';
+import { choosePool, listAccessWarnings, listPreviousImageWarnings } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import { locateOriginal } from '../../../inventory/exposure.ts';
 import type { TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import { shareFamily, type FamilyLookup } from '../../../inventory/lineage/successors.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';

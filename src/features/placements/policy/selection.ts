@@ -14,6 +14,7 @@ export function isSelectedTemplate(policy: ReplicationPolicy, template: Selectab
 export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
   return {
     keepPreviousDays: policy.keepPreviousDays,
+    pool: policy.pool,
     isSelected: (original) => isSelectedTemplate(policy, original),
     nameReplica: (original, node) => formatReplicaName(policy.namePattern, { ...original, node }),
   };

@@ -77,7 +77,7 @@ export function buildClusterModel({
     trust: observation.trust,
     nodes: nodes.map(({ name }) => name),
   });
-  const items = joinTemplates({ observation, rows: alive, findFamily }, lineages);
+  const items = joinTemplates({ observation, rows: alive, findFamily, policy }, lineages);
   // The standings come from the stored policy, but a preview may plan with another.
   const sources = items
     .filter(({ lineage }) => lineage.role !== 'replica' && !lineage.isBaseCopy)
@@ -125,7 +125,12 @@ function deduplicateRows(rows: readonly PlanRow[]): PlanRow[] {
 }
 
 function joinTemplates(
-  { observation, rows, findFamily }: Pick<PlanInput, 'observation' | 'rows' | 'findFamily'>,
+  {
+    observation,
+    rows,
+    findFamily,
+    policy,
+  }: Pick<PlanInput, 'observation' | 'rows' | 'findFamily' | 'policy'>,
   lineages: ReadonlyMap<number, Lineage>,
 ): PlanTemplate[] {
   const lineageOf = (vmid: number): Lineage => lineages.get(vmid) ?? { role: 'original', marked: false };
@@ -133,7 +138,14 @@ function joinTemplates(
   const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
   const chosen = deduplicateRows(rows);
   const rowsByVmid = new Map(chosen.map((row) => [row.vmid, row]));
-  const context = { observation, templatesByVmid, rows: rowsByVmid, lineages, findFamily };
+  const context = {
+    observation,
+    templatesByVmid,
+    rows: rowsByVmid,
+    lineages,
+    findFamily,
+    policyRules: toPolicyRules(policy),
+  };
   const index = { at: observation.at, templates: templatesByVmid, rows: rowsByVmid, lineages };
   const items = templates.map((template): PlanTemplate => {
     const { vmid, kind, name, node, details, isRead } = template;

@@ -2,6 +2,7 @@ import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import { createSpaceLedger, findBlocker } from '../../../guests/index.ts';
 import { getProxmoxName, hasYieldedName } from '../../../inventory/assigned-name.ts';
+import { isExposed } from '../../../inventory/exposure.ts';
 import { listCloneStorages, readCloneStorages } from '../../../inventory/shared-storage.ts';
 import {
   canReplaceReplica,
@@ -94,7 +95,8 @@ function evaluateOutdated(
     isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
   const update = mayUpdate ? planReplicaUpdate(outdated, source, { input, model }) : undefined;
   const mayReplace =
-    !reason && (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING');
+    !reason &&
+    (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING' || isExposed(outdated));
   if (mayReplace) return { placement, candidate, update };
   if (update) return { placement, update };
   return { placement: { ...placement, reason: reason ?? outdatedKept } };

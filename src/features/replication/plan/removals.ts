@@ -1,6 +1,7 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
+import { isExposed } from '../../../inventory/exposure.ts';
 import { hasExpired } from '../../../inventory/previous-images.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import {
@@ -110,8 +111,13 @@ function scheduleRemoval(
 ): RemovalDecision['when'] | undefined {
   const { current, outdated, replaced, surplus } = classifyNodeReplicas({ source, node }, context);
   const isAmong = (replicas: readonly PlanTemplate[]) => replicas.some((replica) => replica.vmid === vmid);
-  const mayReplace = context.input.policy.outdated === 'replace';
-  if (mayReplace && isAmong(outdated) && context.planned.has(formatPlacementKey(source.vmid, node)))
+  const isOpen = isAmong(replaced.filter(isExposed));
+  const mayReplace = context.input.policy.outdated === 'replace' || isOpen;
+  if (
+    mayReplace &&
+    (isAmong(outdated) || isOpen) &&
+    context.planned.has(formatPlacementKey(source.vmid, node))
+  )
     return 'LATER';
   // The replicas from before a template's registration as a class base are left to the administrator.
   const isMaintained = source.lineage.role === 'original' || context.model.classId !== undefined;

@@ -3,9 +3,9 @@ import { findExcludedRange } from '../../../domain/vmid-rule.ts';
 import {
   blockedBy,
   choosePool,
-  locateOriginal,
   digestContent,
   findBlocker,
+  findExposureBlocker,
   getStorageKey,
   planPreparation,
   resolveCopySource,
@@ -15,6 +15,7 @@ import {
 } from '../../../guests/index.ts';
 import { formatTemplate, namesakePattern } from '../../../inventory/assigned-name.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import { locateOriginal } from '../../../inventory/exposure.ts';
 import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
@@ -146,8 +147,11 @@ function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof ch
   // The pool of a class is meant to give its users access to the copies, whether or not they may clone the base.
   if (model.classId !== undefined && policy.pool !== undefined) return { pool: policy.pool, warnings: [] };
   const { facts = unknownFacts } = model;
-  const choice = choosePool(facts, locateOriginal(source, policy), policy);
+  const original = locateOriginal(source, policy);
+  const choice = choosePool(facts, original, policy);
   if ('reason' in choice) return choice;
+  const reason = model.classId === undefined && findExposureBlocker(facts, original, choice);
+  if (reason) return { reason };
   const { pool, warnings } = choice;
   return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings };
 }

@@ -1,0 +1,94 @@
+import { expect, test } from 'vitest';
+import { openLab } from '../features/replication/support/recovery-lab.ts';
+
+const user = 'student@pve';
+
+async function openSite() {
+  const lab = await openLab();
+  await lab.admin('POST', '/access/users', { userid: user });
+  await lab.apply({ do: 'set-pool', pool: { id: 'private' } });
+  const listPool = (id: string) =>
+    lab.simulator.snapshot().clusters[0]?.pools.find((pool) => pool.id === id)?.guests ?? [];
+  return {
+    ...lab,
+    listPool,
+    grant: (path: string, role = 'PVETemplateUser') =>
+      lab.apply({ do: 'set-acl', acl: { path, id: user, role } }),
+    listHolders: (image: string) =>
+      lab.guests().flatMap(({ vmid }) => (lab.readImage(vmid) === image ? vmid : [])),
+    leaveGold: async () => {
+      await lab.admin('PUT', '/pools/gold', { vms: '500', delete: '1' });
+      await lab.admin('PUT', '/pools/private', { vms: '500' });
+    },
+    settle: async () => {
+      await lab.advance(20_000);
+      await lab.run();
+      await lab.advance(20_000);
+    },
+    listCodes: async () => (await lab.listProblems()).map(({ code }) => code),
+  };
+}
+
+test('replicas follow their original out of a pool that others may clone from', async () => {
+  const site = await openSite();
+  await site.grant('/pool/gold');
+  await site.build('answers', { pool: 'gold' });
+  expect(site.listPool('gold')).toHaveLength(3);
+
+  await site.leaveGold();
+  await site.settle();
+  expect(site.listPool('gold')).toEqual([]);
+  expect(site.listPool('private')).toHaveLength(3);
+  await site.expectSettled('answers');
+});
+
+test('a change of pools that opens nothing causes no copy', async () => {
+  const site = await openSite();
+  await site.grant('/pool');
+  await site.build('answers', { pool: 'gold' });
+  const before = site.listHolders('answers');
+  await site.leaveGold();
+  await site.settle();
+  expect(site.listHolders('answers')).toEqual(before);
+});
+
+test('a template that no pool can protect is not copied, until one can', async () => {
+  const site = await openSite();
+  await site.grant('/vms');
+  await site.build('first', { pool: 'gold' });
+  await site.grant('/vms/500', 'NoAccess');
+  await site.settle();
+  expect(site.listHolders('first')).toEqual([500]);
+  expect(await site.listProblems()).toMatchObject([
+    { code: 'POOL_UNSAFE', message: expect.stringContaining(user) },
+  ]);
+
+  await site.grant('/pool/gold', 'NoAccess');
+  await site.settle();
+  await site.expectSettled('first');
+});
+
+test('neither a previous image nor the copies of a deleted original are removed for being open', async () => {
+  const site = await openSite();
+  await site.grant('/pool/gold');
+  await site.build('old', { pool: 'gold' });
+  await site.build('new', { pool: 'gold' });
+  const kept = site.listHolders('old');
+  const replicas = site.listHolders('new').filter((vmid) => vmid !== 500);
+  await site.leaveGold();
+  await site.advance(20_000);
+  await site.hub('scan');
+  await site.destroy();
+  await site.settle();
+  expect([site.listHolders('old'), site.listHolders('new')]).toEqual([kept, replicas]);
+  await site.recover('--from', String(replicas[0]));
+  await site.expectServed('new', { on: ['pve1'] });
+});
+
+test.each([403, 500])('permissions that fail with status %i block no copy', async (status) => {
+  const site = await openSite();
+  const fault = { kind: 'refuse', method: 'GET', path: '/access/acl', status, reason: 'broken' } as const;
+  await site.control({ do: 'fault-on', fault });
+  await site.build('image', { pool: 'gold' });
+  await site.expectServed('image');
+});
