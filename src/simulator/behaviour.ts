@@ -56,6 +56,8 @@ export interface Behaviour {
   readonly guardsCloudinit: boolean;
   /** Whether sending cloud-init credentials to another cluster needs `VM.Config.Cloudinit` (qemu-server 9.2.13). */
   readonly guardsCloudinitTransfer: boolean;
+  /** Whether the dumped user data shows the password only with `VM.Config.Cloudinit` (qemu-server 9.1.8). */
+  readonly masksDumpedPassword: boolean;
   /** Whether the content types `vm-vol`, `ct-vol` and `vm-state` exist (pve-storage 9.1.17). */
   readonly hasVolumeTypes: boolean;
   /** Whether the datacenter option `token-policy` exists (pve-manager 9.2.31). */
@@ -111,6 +113,7 @@ export function describeVersion(version: string): Behaviour {
     guardsCpuModels: at(9, 2),
     enforcesVmids: at(9, 2, 30),
     guardsCloudinit: at(9, 2, 21),
+    masksDumpedPassword: at(9, 1, 8),
     guardsCloudinitTransfer: at(9, 2, 23),
     hasVolumeTypes: at(9, 2, 30),
     hasTokenPolicy: at(9, 2, 31),

@@ -139,6 +139,7 @@ async function extractArchive(call: StorageCall, guest: Guest, creation: Creatio
   ))
     call.worker.log(line);
   volume.data = archive.size;
+  guest.firewall = archive.backup?.firewall ?? guest.firewall;
   volume.image = archive.image;
   const defaults = { arch: 'amd64', hostname: `CT${guest.vmid}`, memory: '512', swap: '512' };
   const config = new Map(Object.entries(defaults));

@@ -23,6 +23,7 @@ import {
   requireCallGuest,
 } from './call.ts';
 import { moveDisk, resize } from './disks.ts';
+import { firewallHandlers } from './firewall.ts';
 import { listContainerInterfaces } from './guest-interfaces.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
 import { createContainer } from './lxc-create.ts';
@@ -52,6 +53,7 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
     'GET /nodes/{node}/lxc/{vmid}/interfaces': listContainerInterfaces,
     ...powerHandlers('lxc'),
     ...snapshotHandlers('lxc'),
+    ...firewallHandlers('lxc'),
   };
 }
 

@@ -18,7 +18,7 @@ export function restoreVm(call: ApiCall): Promise<string> {
   if (existing) requireUnlocked(existing);
   const archive = cluster.volumes.findById(parameters.require('archive'), node);
   if (!archive?.backup) throw serverError(`volume '${parameters.require('archive')}' does not exist`);
-  const { config } = archive.backup;
+  const { config, firewall } = archive.backup;
   const uids = { previous: readUid(existing?.config.get('meta')), saved: readUid(config['meta']) };
   const guest = existing ?? reserveVmid(cluster, { vmid, type: 'qemu', node }, { refuse });
   return forkWorker(call, { type: 'qmrestore', id: vmid }, async (work) => {
@@ -27,6 +27,8 @@ export function restoreVm(call: ApiCall): Promise<string> {
       ...uids,
       allowsMismatch: parameters.flag('allow-identity-mismatch') ?? false,
     });
+    // A backup without a firewall leaves the guest's file in place.
+    guest.firewall = firewall ?? guest.firewall;
     replaceConfig(work, guest, new Map(Object.entries(config)));
     for (const line of adoptBackupIdentity(cluster, guest, uids)) work.worker.log(line);
   });

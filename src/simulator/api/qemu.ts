@@ -11,7 +11,9 @@ import { injectVmidConflict } from '../guests/identity.ts';
 import { isTooOld } from '../guests/old-nodes.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
 import { type ApiCall, forkWorker, type Handlers, readCloneRequest, requireCallGuest } from './call.ts';
+import { dumpCloudinit } from './cloudinit.ts';
 import { moveDisk, resize } from './disks.ts';
+import { firewallHandlers } from './firewall.ts';
 import { listAgentInterfaces } from './guest-interfaces.ts';
 import {
   describeCurrent,
@@ -39,6 +41,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`PUT ${base}/config`]: (call) => updateNow(call, options),
     [`POST ${base}/config`]: (call) => updateAsync(call, options),
     [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'qemu')),
+    [`GET ${base}/cloudinit/dump`]: dumpCloudinit,
     [`GET ${base}/feature`]: getFeature,
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
@@ -50,6 +53,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`POST ${base}/status/reboot`]: rebootVm,
     ...powerHandlers('qemu'),
     ...snapshotHandlers('qemu'),
+    ...firewallHandlers('qemu'),
   };
 }
 

@@ -141,12 +141,12 @@ function countParameters(parts: readonly string[]): number {
 }
 
 function matchParts(parts: readonly string[], segments: readonly string[]): Map<string, string> | undefined {
-  // A volume ID may contain slashes.
-  const isOpenEnded = parts.at(-1) === '{volume}' && segments.length > parts.length;
+  // A volume ID or a network address may contain slashes.
+  const isOpenEnded = /^\{(?:volume|cidr)\}$/.test(parts.at(-1) ?? '') && segments.length > parts.length;
   if (parts.length !== segments.length && !isOpenEnded) return undefined;
   const values = new Map<string, string>();
   for (const [index, part] of parts.entries()) {
-    const segment = part === '{volume}' ? segments.slice(index).join('/') : (segments[index] ?? '');
+    const segment = index === parts.length - 1 ? segments.slice(index).join('/') : (segments[index] ?? '');
     if (part.startsWith('{')) values.set(part.slice(1, -1), segment);
     else if (part !== segment) return undefined;
   }

@@ -3,30 +3,22 @@
 import { z } from 'zod';
 import { checksumAlgorithms } from '../images.ts';
 import { haStateSchema } from '../world/schema.ts';
+import { define, flag, needs, node, proxied, requiredText, text, unsigned, vmid } from './definitions.ts';
+import { listFirewallEndpoints } from './firewall-endpoints.ts';
 
 interface SchemaEndpoint {
   readonly id: string;
   readonly parameters: Readonly<Record<string, unknown>>;
 }
 
-const text = { in: 'body', type: 'string', optional: true } as const;
-const flag = { in: 'body', type: 'boolean', optional: true } as const;
-const requiredText = { in: 'body', type: 'string' } as const;
 const userid = { type: 'string', format: 'pve-userid', maxLength: 64 } as const;
 const tokenid = { in: 'path', type: 'string', pattern: '(?:[A-Za-z][A-Za-z0-9.\\-_]+)' } as const;
-const node = { in: 'path', type: 'string', format: 'pve-node' } as const;
-const unsigned = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
 const volume = {
   node,
   storage: { ...node, format: 'pve-storage-id' },
   volume: { in: 'path', type: 'string' },
 };
-const proxied = { proxiedToNodeParam: true };
 const all = { user: 'all' };
-
-function needs(path: string, privilege: string): object {
-  return { check: ['perm', path, [privilege]] };
-}
 
 /** Returns the definitions of the endpoints that are missing from the bundled API schema. */
 export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown[] {
@@ -47,6 +39,14 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listLxcPower(),
     ...listSnapshots(),
     ...listGuestInterfaces(),
+    ...listFirewallEndpoints('qemu'),
+    ...listFirewallEndpoints('lxc'),
+    define(
+      'GET /nodes/{node}/qemu/{vmid}/cloudinit/dump',
+      needs('/vms/{vmid}', 'VM.Audit'),
+      { node, vmid: vmid('path'), type: { in: 'query', type: 'string', enum: ['user', 'network', 'meta'] } },
+      proxied,
+    ),
     ...listHa(),
     ...listNetworks(),
     defineOptionsUpdate(),
@@ -353,17 +353,6 @@ function listSnapshots(): object[] {
   ];
 }
 
-function vmid(location: 'path' | 'body'): object {
-  return {
-    in: location,
-    type: 'integer',
-    minimum: 100,
-    maximum: 999_999_999,
-    format: 'pve-vmid',
-    was: { '7.4': { minimum: 1, maximum: null } },
-  };
-}
-
 function listHa(): object[] {
   const permission = needs('/', 'Sys.Console');
   const auditPermission = needs('/', 'Sys.Audit');
@@ -420,13 +409,4 @@ function listRemoteEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
     define('POST /nodes/{node}/qemu/{vmid}/mtunnel', incoming, tunnel),
     define('POST /nodes/{node}/lxc/{vmid}/mtunnel', incoming, tunnel),
   ];
-}
-
-const versions = ['7.4', '8.4', '9.1', '9.2'];
-
-/** Builds an endpoint definition. By default, all endpoints except GET endpoints run as root. */
-function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
-  const [method, path] = id.split(' ');
-  const defaults = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };
-  return { id, method, path, availability: versions, permissions, parameters, ...defaults, ...flags };
 }

@@ -48,7 +48,12 @@ export function backUpGuest(call: ApiCall): Promise<string> {
       size,
       data: size,
       image: root?.image,
-      backup: { config, rootSize: root?.size ?? 0, notes: parameters.text('notes-template') },
+      backup: {
+        config,
+        firewall: guest.firewall,
+        rootSize: root?.size ?? 0,
+        notes: parameters.text('notes-template'),
+      },
       createdAt: cluster.nowSeconds(),
     });
     cluster.guests.setLock(guest, undefined);

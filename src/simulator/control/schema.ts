@@ -4,6 +4,7 @@
  */
 import { z } from 'zod';
 import { faultSchema } from '../faults.ts';
+import { firewallSchema } from '../world/firewall.ts';
 import {
   aclSchema,
   bytesSchema,
@@ -49,6 +50,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     config: z.record(z.string(), z.string().nullable()).default({}),
     /** Changes to defer, as Proxmox does for hardware that cannot be hotplugged. */
     pending: z.record(z.string(), z.string().nullable()).optional(),
+    /** Replaces the guest's firewall file. */
+    firewall: firewallSchema.optional(),
     running: z.boolean().optional(),
     /** The guest's uptime in seconds. */
     uptime: z.int().optional(),

@@ -206,6 +206,7 @@ function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): void {
     applyChanges(config, Object.entries(step.config));
     for (const [key, value] of Object.entries(step.pending ?? {})) pending.set(key, value ?? undefined);
     guest.node = step.node ?? guest.node;
+    guest.firewall = step.firewall ?? guest.firewall;
     if (step.ha !== undefined) guest.ha = step.ha ?? undefined;
   });
   if (step.running !== undefined) setRunning(cluster, guest, step.running, step.uptime);
@@ -300,6 +301,7 @@ function recordRestore(cluster: Cluster, guest: Guest): ControlReport {
 function duplicateGuest(cluster: Cluster, saved: Guest, vmid: number): Guest {
   if (cluster.guests.get(vmid)) throw new ControlError(`Cluster '${cluster.id}' already has guest ${vmid}.`);
   const guest = createGuest({ vmid, type: saved.type, node: saved.node }, [...saved.config]);
+  guest.firewall = saved.firewall;
   for (const drive of listConfigVolumes(saved.config)) {
     const volume = cluster.volumes.findById(drive.volume, saved.node);
     if (volume?.vmid !== saved.vmid) continue;

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import { serverError } from '../errors.ts';
+import type { Firewall } from '../world/firewall.ts';
 import type { HaState, WorldSnapshot } from '../world/schema.ts';
 import { readIdentity } from './guest-identity.ts';
 
@@ -14,6 +15,8 @@ export interface Guest {
   /** Option changes to apply when the guest stops. Options set to undefined will be removed. */
   readonly pending: Map<string, string | undefined>;
   readonly snapshots: Map<string, WorldSnapshot>;
+  /** Its file is separate from the configuration, and is not part of a snapshot. Undefined if there is none. */
+  firewall?: Firewall;
   running: boolean;
   /** The time at which the guest started, in epoch seconds, or 0 if the guest is stopped. */
   startedAt: number;

@@ -58,6 +58,7 @@ export function beginContainerClone(cluster: Cluster, request: ContainerClone): 
   checkVolumes(cluster, request, { config: readState(source, snapname), full });
   requireBridges(cluster, request.identity, source.config);
   const copy = reserveVmid(cluster, { vmid: newid, type: 'lxc', node });
+  copy.firewall = source.firewall;
   cluster.guests.setLock(source, 'disk');
   const config = composeConfig(source, request);
   renewIdentity(cluster, 'lxc', config);

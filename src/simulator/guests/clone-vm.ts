@@ -39,6 +39,7 @@ export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunni
       if (cluster.behaviourOn(call.node).logsCloneIds)
         worker.log(`creating a clone of VM ${request.vmid} with ID ${request.newid}`);
       const stub = createStub(call, request);
+      stub.firewall = plan.source.firewall;
       await buildOrRollBack(call, { request, plan, stub });
       finishClone(call, { request, plan, stub });
     }),

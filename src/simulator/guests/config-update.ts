@@ -16,6 +16,7 @@ import { applyPending, setOption, type ConfigChange } from './config-change.ts';
 import { detachDrive, attachDrive } from './drives.ts';
 import { requireUnlocked } from './guest-lock.ts';
 import { renewMac } from './identity.ts';
+import { storePassword } from './password.ts';
 import {
   checkContainerOptions,
   checkDevicePrivileges,
@@ -108,6 +109,7 @@ function listReplaced(guest: Guest, values: ReadonlyMap<string, string>): string
 async function prepareValue(call: StorageCall, guest: Guest, { key, value }: Line): Promise<string> {
   const { cluster } = call;
   if (key === 'tags') return normaliseTags(cluster, value);
+  if (key === 'cipassword') return storePassword(cluster, value, guest.config.get('ostype'));
   if (/^net\d+$/.test(key)) return renewMac(cluster, guest.type, value, true);
   if (isDriveKey(key)) return attachDrive(call, guest, parseDrive(key, value));
   return value;

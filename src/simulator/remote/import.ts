@@ -4,7 +4,9 @@ import { createGuest } from '../engine/guests.ts';
 import { permissionError, serverError } from '../errors.ts';
 import { describeChange } from '../guests/config-change.ts';
 import { checkValues, normaliseTags } from '../guests/config-update.ts';
+import { rewriteFirewall } from '../guests/firewall.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
+import { storePassword } from '../guests/password.ts';
 import {
   checkContainerOptions,
   checkVmOptions,
@@ -15,15 +17,21 @@ import {
 import { requireUsable } from '../storage/access.ts';
 import { holdsDisks } from '../storage/content.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import type { Firewall } from '../world/firewall.ts';
 import type { Tunnel, TunnelGuest } from './tunnel.ts';
 
 /** Restricted options that are imported without a privilege check. */
 const uncheckedKeys: ReadonlySet<string> = new Set(['vmgenid', 'meta', 'unprivileged']);
 
+interface SentConfig {
+  readonly config: ReadonlyMap<string, string>;
+  readonly firewall: Firewall | undefined;
+}
+
 /** Writes the configuration received through the tunnel. Rejects options that the caller may not set. */
-export function importConfig(call: StorageCall, tunnel: Tunnel, sent: ReadonlyMap<string, string>): void {
+export function importConfig(call: StorageCall, tunnel: Tunnel, sent: SentConfig): void {
   // A container loses its raw lines without a warning (observed on Proxmox VE 9.2).
-  const config = new Map([...sent].filter(([key]) => !key.startsWith('lxc.')));
+  const config = new Map([...sent.config].filter(([key]) => !key.startsWith('lxc.')));
   const { cluster, node } = call;
   const { vmid, type } = tunnel.guest;
   const guest = requireGuest(cluster, type, { node, vmid });
@@ -44,6 +52,10 @@ export function importConfig(call: StorageCall, tunnel: Tunnel, sent: ReadonlyMa
     skipLock: true,
   });
   const tags = config.get('tags');
+  const password = config.get('cipassword');
+  if (password !== undefined)
+    config.set('cipassword', storePassword(cluster, password, config.get('ostype')));
+  guest.firewall = sent.firewall && rewriteFirewall(sent.firewall);
   cluster.guests.write(guest, ({ config: own }) => {
     for (const [key, value] of config) own.set(key, value);
     if (tags !== undefined) own.set('tags', normaliseTags(cluster, tags));

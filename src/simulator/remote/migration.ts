@@ -311,8 +311,10 @@ async function sendGuest(
     log.write(`mapped: ${key} from ${from} to ${to}`);
   }
   const config = buildTargetConfig(migration, copies);
-  await connection.send('config', { conf: renderConfig(config), 'firewall-config': null }, (target) =>
-    importConfig(target, connection.tunnel, config),
+  const { firewall } = guest;
+  const sent = { conf: renderConfig(config), 'firewall-config': firewall ? JSON.stringify(firewall) : null };
+  await connection.send('config', sent, (target) =>
+    importConfig(target, connection.tunnel, { config, firewall }),
   );
 }
 

@@ -79,6 +79,7 @@ export function addGuest(cluster: Cluster, world: WorldGuest): void {
   guest.running = world.running;
   guest.startedAt = world.running ? (world.startedAt ?? cluster.nowSeconds()) : 0;
   guest.ha = world.ha;
+  guest.firewall = world.firewall;
   guest.pid = world.running ? cluster.nextPid(node) : 0;
   cluster.guests.add(guest);
 }

@@ -9,6 +9,7 @@ import { isProxmoxUser } from '../../domain/account.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { locatePackageFile } from '../../lib/package-files.ts';
 import { ControlError } from '../errors.ts';
+import { firewallSchema } from './firewall.ts';
 
 const factors = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 } as const;
 const pattern = /^(\d+(?:\.\d+)?)([KMGT]?)$/;
@@ -158,6 +159,7 @@ export const guestSchema = z.object({
   pending: z.record(z.string(), z.string().nullable()).optional(),
   disks: z.array(diskSchema).default([]),
   snapshots: z.array(snapshotSchema).default([]),
+  firewall: firewallSchema.optional(),
   /** The guest's requested HA state. If omitted, the guest is not an HA resource. */
   ha: haStateSchema.optional(),
   /**
@@ -203,7 +205,12 @@ export const volumeSchema = z.object({
     .optional(),
   /** What a backup holds besides its data. */
   backup: z
-    .object({ config: z.record(z.string(), z.string()), rootSize: bytesSchema, notes: z.string().optional() })
+    .object({
+      config: z.record(z.string(), z.string()),
+      firewall: firewallSchema.optional(),
+      rootSize: bytesSchema,
+      notes: z.string().optional(),
+    })
     .optional(),
   /** The name of the base volume, if this is a linked clone. */
   parent: z.string().optional(),

@@ -38,6 +38,7 @@ export function snapshotCluster(cluster: Cluster): WorldCluster {
       config: Object.fromEntries(guest.config),
       pending: Object.fromEntries([...guest.pending].map(([key, value]) => [key, value ?? null])),
       disks: [],
+      firewall: guest.firewall,
       snapshots: [...guest.snapshots.values()],
     })),
     volumes: cluster.volumes.list(),
