@@ -66,6 +66,7 @@ test('an administrator registers a base, which the teacher deploys', async () =>
   await confirm('Register', admin);
   await admin.close();
 
+  await page.getByText('give the students a registered base template').waitFor();
   await press('Deploy all VMs');
   await sheet().getByText('cloned from net-lab (610)').waitFor();
   await confirm('Deploy');
@@ -118,6 +119,8 @@ test('a deletion names the VM that it leaves, and the class offers only to finis
   await dashboard.simulator.control({ do: 'remove-guest', vmid, task: true });
   await dashboard.simulator.control({ do: 'broadcast' });
   await press('Delete class again');
+  await sheet().getByText('No guests would be created or removed').waitFor();
+  expect(await sheet().getByText('would be kept').count()).toBe(0);
   await confirmDeletion();
   await page.getByText('Deleted', { exact: true }).waitFor();
   expect(await page.getByText('The last run failed').count()).toBe(0);

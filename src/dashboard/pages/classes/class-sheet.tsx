@@ -203,7 +203,8 @@ export function ClassPlanLines({
   plan: ClassPlan;
   isFirstDeployment?: boolean;
 }) {
-  const { keep, rollBack } = plan;
+  const { rollBack } = plan;
+  const keep = plan.keep.filter(({ reason }) => reason !== 'ALREADY_GONE');
   // The login warning is shown once, just before the VMs exist that need the password.
   const warnings = isFirstDeployment ? plan.warnings : plan.warningsWithoutLogin;
   // A reset is planned as the removal and creation of the same VM.

@@ -149,8 +149,12 @@ function describeNextStep(classView: ClassView): string | undefined {
   const { state } = classView;
   if (hasOnlyBaseCopies(classView))
     return 'This class has no base template left, only copies of an earlier one.';
-  if (state === 'BASES_ONLY')
+  if (isPortalClass(classView))
     return 'This class has registered base templates. VMs that a portal clones from them are not listed here.';
+  if (state === 'BASES_ONLY')
+    return classView.hasTeacherMachine
+      ? 'Deploy all VMs to give the students a registered base template. The teacher VM is made from the original, so publishing it would replace that base.'
+      : 'The students get a registered base template when you deploy the class.';
   if (state === 'DRAFT')
     return classView.hasTeacherMachine
       ? 'Deploy the teacher VM to prepare it for the students, or deploy all VMs to give them the template as it is.'

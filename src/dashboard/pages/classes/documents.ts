@@ -131,6 +131,7 @@ export const classPlanFields = graphql(`
       vmid
       name
       node
+      reason
       message
     }
     rollBack {

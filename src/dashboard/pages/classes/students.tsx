@@ -18,6 +18,8 @@ interface Row extends Machine, Partial<Omit<MachineStatus, 'id' | 'node'>> {
   readonly hasFailed: boolean;
   /** Whether a student's VM has an older revision than the latest publication. */
   readonly isBehind: boolean;
+  /** Such a VM needs no warning, even if most students still have an older image. */
+  readonly hasLatestRevision: boolean;
 }
 
 /** The dialogs of the class page. */
@@ -46,6 +48,7 @@ export function Students({ classView, canManage, open, refetch }: StudentsProps)
     ...statuses.get(machine.id),
     hasFailed: failed.has(machine.name ?? ''),
     isBehind: machine.role === 'STUDENT' && (machine.revision ?? Infinity) < classView.revision,
+    hasLatestRevision: classView.revision > 0 && machine.revision === classView.revision,
   }));
   const controls: Controls = {
     open,
@@ -136,7 +139,7 @@ const columns: readonly Column<Row>[] = [
       <>
         {nameAssignee(row)}
         {row.proxmoxUser && <small class="minor">{row.proxmoxUser}</small>}
-        {row.otherImage && <small class="other-image">Has {row.otherImage}</small>}
+        {row.otherImage && !row.hasLatestRevision && <small class="other-image">Has {row.otherImage}</small>}
       </>
     ),
   },

@@ -77,7 +77,15 @@ export function listHeldBases({ keep, attempt }: Removals): RetainedGuest[] {
 
 /** Plans the removal of guests that a class no longer needs. */
 export function planDeletion({ guestKind, guests }: DeletionFacts, final = finalReasons): GuestPlan {
-  return { guestKind, detach: [], storages: [], create: [], ...planRemovals(guests, final), warnings: [] };
+  const removals = planRemovals(guests, final);
+  const released = removals.keep.filter(
+    ({ role, reason }) => role === 'STUDENT' && reason === 'NO_LONGER_MANAGED' && final.has(reason),
+  );
+  const warnings = released.map(
+    ({ name, vmid }) =>
+      `${name} (${vmid}) is not deleted, and whoever has access to it keeps that. The class will no longer list it, so delete it in Proxmox if it is not needed.`,
+  );
+  return { guestKind, detach: [], storages: [], create: [], ...removals, warnings };
 }
 
 /**

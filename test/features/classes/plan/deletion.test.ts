@@ -1,6 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { planDeletion, type ClassGuest } from '../../../../src/features/classes/plan/deletion.ts';
+import {
+  planClassDeletion,
+  planDeletion,
+  type ClassGuest,
+} from '../../../../src/features/classes/plan/deletion.ts';
 
 function createGuest(change: Partial<ClassGuest> & { vmid: number }): ClassGuest {
   return {
@@ -86,6 +90,12 @@ describe('planDeletion', () => {
   it('keeps and reports an unrelated guest that reuses the VMID of a managed guest', () => {
     const plan = planDeletion({ guestKind: 'qemu', guests: [createGuest({ vmid: 301, status: 'OTHER' })] });
     expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NO_LONGER_MANAGED' }] });
+  });
+
+  it('warns that the class forgets the kept VM of a removed student, which a class deletion does not', () => {
+    const facts = { guestKind: 'qemu', guests: [createGuest({ vmid: 301, status: 'OTHER' })] } as const;
+    expect(planDeletion(facts).warnings).toEqual([expect.stringContaining('301')]);
+    expect(planClassDeletion(facts)).toMatchObject({ attempt: [{ vmid: 301 }], warnings: [] });
   });
 
   it('attempts to remove a guest that could not be inspected', () => {
