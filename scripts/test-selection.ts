@@ -58,7 +58,11 @@ export const gateTests = {
   ],
   'the simulator against the recordings of real servers': ['campaigns/contract/*.scenario.'],
   'what changes when Proxmox VE is upgraded': ['app/proxmox-upgrade/'],
-  'failing sockets': ['cli/commands/serve/socket-faults.', 'proxmox/socket-faults.'],
+  'failing sockets, and restarts': [
+    'clients/restarts.',
+    'cli/commands/serve/socket-faults.',
+    'proxmox/socket-faults.',
+  ],
   'the main path of each other feature': [
     'features/builds/templates.',
     'features/classes/{lifecycle,unfinished-deletion}.',

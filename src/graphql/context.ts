@@ -9,7 +9,15 @@ import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
 import { guardServices, type Services } from './services.ts';
 
-export interface ContextOptions {
+/** The HTTP connection of a request to /graphql. */
+export interface ClientConnection {
+  /** Signals that the client has disconnected, or that the server interrupts its subscription. */
+  readonly signal?: AbortSignal;
+  /** Closes the connection of a subscription without sending `complete`. */
+  readonly disconnect?: () => void;
+}
+
+export interface ContextOptions extends ClientConnection {
   /** The database, restricted to the caller's access scope. */
   readonly store: Store;
   readonly services: Services;
@@ -33,8 +41,6 @@ export interface ContextOptions {
   readonly trigger: ManualTrigger;
   /** Identifies the request in logs and masked errors. */
   readonly requestId: string;
-  /** Signals that the client has disconnected. */
-  readonly signal?: AbortSignal;
 }
 
 /** The per-request context passed to every resolver. */

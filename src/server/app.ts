@@ -9,7 +9,7 @@ import { LRUCache } from 'lru-cache';
 import { Registry } from 'prom-client';
 import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
 import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
-import { createContext } from '../graphql/context.ts';
+import { createContext, type ClientConnection } from '../graphql/context.ts';
 import { maxRequestBytes } from '../graphql/execution/input-limits.ts';
 import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
@@ -71,7 +71,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const isDemo = settings.demoExample !== undefined;
   const server = createServerState({ store, clock, graphiql, isDemo, settings: settings.displayedSettings });
   const storeFor = createScopedStoreCache(store);
-  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal?: AbortSignal) =>
+  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, connection?: ClientConnection) =>
     createContext({
       caller: request.caller,
       clientAddress: request.ip,
@@ -79,7 +79,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
       audit,
       unlimited,
       trigger: 'MUTATION',
-      signal,
+      ...connection,
       store: storeFor(request.caller),
       services,
       clock,

@@ -8,7 +8,10 @@ import { createSchema } from '../../graphql/schema/index.ts';
 import { createServerState } from '../../graphql/server-state.ts';
 import type { Services } from '../../graphql/services.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { isDatabaseUnavailable, readDriverMessage } from '../../store/errors.ts';
 import type { Store } from '../../store/store.ts';
+import { toSingleLine } from '../../telemetry/printable.ts';
+import { CommandFailed } from '../errors.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
 
@@ -41,6 +44,13 @@ export function createLocalApi(options: {
         requestId: randomUUID(),
       });
       const result = await executeDocument(yoga, { source: print(document), variables, context });
+      const outage = result.errors?.map(({ originalError }) => originalError).find(isDatabaseUnavailable);
+      if (outage) {
+        const reason = toSingleLine(readDriverMessage(outage) ?? outage.message);
+        throw new CommandFailed('DATABASE_UNAVAILABLE', `The database cannot be used: ${reason}`, {
+          cause: outage,
+        });
+      }
       return readResult(toJson(result), document);
     },
     close,

@@ -128,6 +128,8 @@ function readJson(response: Reply, endpoint: string): unknown {
     // A proxy refuses a large request with a page of its own.
     if (response.status === 413)
       throw tooLargeError(endpoint, 'It is too large for the proxy in front of the server');
+    if (unavailableStatuses.has(response.status))
+      throw unavailableError(endpoint, response.status, 'Check that the server is running');
     const message = `${endpoint} returned a non-JSON response (HTTP ${response.status}). Check that the URL points to Template Hub.`;
     throw new CommandFailed('INVALID_RESPONSE', message, { cause: error });
   }
@@ -150,8 +152,16 @@ function toRefusal(status: number, body: unknown, endpoint: string): CommandFail
   if (status === 413) return tooLargeError(endpoint, reason);
   if (status === 429)
     return new CommandFailed('TOO_MANY_REQUESTS', `Rate limited by ${endpoint}: ${reason}.`);
+  if (unavailableStatuses.has(status)) return unavailableError(endpoint, status, reason);
   if (error === undefined) return undefined;
   return new CommandFailed('INVALID_RESPONSE', `${endpoint} answered with HTTP ${status}: ${reason}.`);
+}
+
+/** The statuses of a server that is starting or stopping, and of a proxy that cannot reach it. */
+const unavailableStatuses: ReadonlySet<number> = new Set([502, 503, 504]);
+
+function unavailableError(endpoint: string, status: number, reason: string): CommandFailed {
+  return new CommandFailed('SERVER_UNREACHABLE', `${endpoint} is unavailable (HTTP ${status}). ${reason}.`);
 }
 
 function tooLargeError(endpoint: string, reason: string): CommandFailed {

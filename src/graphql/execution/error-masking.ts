@@ -1,11 +1,12 @@
 import { PothosValidationError } from '@pothos/core';
 import { GraphQLError, type ExecutionResult } from 'graphql';
 import { handleStreamOrSingleExecutionResult, type Plugin } from 'graphql-yoga';
+import { z } from 'zod';
 import { isShutdown } from '../../lib/shutdown.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import type { GraphqlContext } from '../context.ts';
 
-/** Masks the errors in results. Yoga's `maskedErrors` option cannot do this, because it lacks the request ID. */
+/** Masks the errors in the results of queries, mutations and subscriptions. */
 export function useErrorMasking(
   logger: Pick<Logger, 'error'>,
   redaction: RedactionOptions,
@@ -26,12 +27,19 @@ export function useErrorMasking(
   };
 }
 
+/** The part of Yoga's context that has the request ID. See `ServerContext`. */
+const requestSchema = z.object({ hub: z.object({ requestId: z.string() }) });
+
 /** Masks an error that occurs outside of a resolver. Errors other than `GraphQLError` are logged. */
-export function maskRequestError(error: unknown, logger: Pick<Logger, 'error'>): GraphQLError {
+export function maskRequestError(
+  error: unknown,
+  logger: Pick<Logger, 'error'>,
+  context: unknown,
+): GraphQLError {
   if (!(error instanceof GraphQLError)) {
-    logger.error({ err: error }, 'GraphQL request failed');
-    const extensions = { code: 'INTERNAL_SERVER_ERROR' };
-    return new GraphQLError('Internal server error. See the server log for details.', { extensions });
+    const requestId = requestSchema.safeParse(context).data?.hub.requestId;
+    logger.error({ requestId, err: error }, 'GraphQL request failed');
+    return toInternalError(new GraphQLError('Request failed'), requestId);
   }
   if (typeof error.extensions['code'] === 'string') return error;
   return rewrite(error, error.message, { ...error.extensions, code: 'BAD_REQUEST' });
@@ -61,6 +69,10 @@ function maskError(error: GraphQLError, { logger, requestId, redaction }: MaskOp
   if (isShutdown(originalError))
     return rewrite(error, 'The server is shutting down.', { code: 'NOT_AVAILABLE' });
   logger.error({ requestId, err: originalError, path: error.path }, 'GraphQL field failed');
+  return toInternalError(error, requestId);
+}
+
+function toInternalError(error: GraphQLError, requestId: string | undefined): GraphQLError {
   const message = `Internal server error. See the server log for request ID ${requestId}.`;
   return rewrite(error, message, { code: 'INTERNAL_SERVER_ERROR', requestId });
 }

@@ -47,6 +47,8 @@ export function createGraphqlYoga(options: YogaOptions): Yoga {
     healthCheckEndpoint: '/not used',
     // Fastify has already limited and buffered the body. Yoga's limit would stream it a second time.
     maxRequestBodySize: false,
+    // The server has its own request IDs, which also appear in errors and in the log.
+    requestId: false,
     batching: false,
     multipart: false,
     cors: false,

@@ -13,6 +13,7 @@ import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { measureField, measureValue, type Budget } from '../execution/budget.ts';
+import { retryDuringOutage } from '../subscriptions/outages.ts';
 import { isTeacherField } from './teacher-fields.ts';
 
 /** The parts of a mutation payload that the audit log records. */
@@ -146,7 +147,12 @@ class ClusterPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
   }
 
   override wrapSubscribe(subscribe: Resolver<Types> | undefined, field: PothosOutputFieldConfig<Types>) {
-    return subscribe && this.#addCheck(subscribe, field);
+    if (!subscribe) return undefined;
+    const checked = this.#addCheck(subscribe, field);
+    const retried: Resolver<Types> = (parent, args, context, info) =>
+      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Plugins are generic, but only our builder uses this one.
+      retryDuringOutage(context as GraphqlContext, async () => checked(parent, args, context, info));
+    return retried;
   }
 
   #addCheck(resolve: Resolver<Types>, field: PothosOutputFieldConfig<Types>): Resolver<Types> {

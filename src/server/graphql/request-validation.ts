@@ -49,6 +49,17 @@ export function useWellFormedParams(): YogaPlugin {
   };
 }
 
+/** Yoga implements the draft parameter `onError` only in part. It is treated like any other unknown parameter. */
+export function useNoErrorBehavior(): YogaPlugin {
+  return {
+    onParams({ params: { onError, ...params }, request, setParams }) {
+      if (onError === undefined || onError === null) return;
+      if (request.method === 'POST') throw badRequestError(400, 'Unknown request parameter "onError".');
+      setParams(params);
+    },
+  };
+}
+
 /** Runs Yoga's request parser and converts any JSON syntax error into an HTTP 400 error. */
 async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>): Promise<Params> {
   try {

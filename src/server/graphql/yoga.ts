@@ -5,7 +5,7 @@ import { createSchema } from '../../graphql/schema/index.ts';
 import type { RateLimiter } from '../limits.ts';
 import type { HubServerOptions } from '../options.ts';
 import { useMutationLimit } from './mutation-limit.ts';
-import { useJsonOnly, useWellFormedParams } from './request-validation.ts';
+import { useJsonOnly, useNoErrorBehavior, useWellFormedParams } from './request-validation.ts';
 
 /** Creates the server's Yoga instance, with the protections that the CLI's in-process API does not need. */
 export function createServerYoga(
@@ -19,10 +19,13 @@ export function createServerYoga(
     plugins: [
       useJsonOnly(),
       useWellFormedParams(),
+      useNoErrorBehavior(),
       useMutationLimit(mutations),
       useTimeLimits(clock),
       useErrorMasking(logger, { names: introspection }),
     ],
-    maskedErrors: { maskError: (error) => maskRequestError(error, logger) },
+    maskedErrors: {
+      maskError: (error, _message, _isDev, context) => maskRequestError(error, logger, context),
+    },
   });
 }

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import type { GraphqlContext } from '../../graphql/context.ts';
+import type { ClientConnection, GraphqlContext } from '../../graphql/context.ts';
 import type { Yoga } from '../../graphql/execution/yoga.ts';
 import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
@@ -17,7 +17,7 @@ export interface GraphqlRouteOptions {
   readonly clock: Clock;
   /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
-  createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
+  createContext(request: FastifyRequest, connection: ClientConnection): GraphqlContext;
   readonly streamGuard: StreamGuard;
   readonly streamLimiter: StreamLimiter;
   /** Whether to redirect browsers to GraphiQL. */
@@ -28,16 +28,18 @@ export interface GraphqlRouteOptions {
 interface EventStream {
   readonly headers: Reply['headers'];
   readonly body: AsyncIterable<Uint8Array>;
-  /** Ends the event source rather than the connection, so that the client receives `complete`. */
+  /** Interrupts a subscription, which then closes its connection. The result of a mutation is still sent. */
   readonly end: () => void;
 }
+
+const allowedMethods = 'GET, HEAD, POST, OPTIONS';
 
 /** Registers /graphql, which delegates to Yoga. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
   const { yoga, clock, closing, streamGuard, streamLimiter } = options;
-  const openStreams = new Set<EventStream>();
+  const openStreams = new Map<FastifyReply, EventStream>();
   closing.addEventListener('abort', () => {
-    for (const { end } of openStreams) end();
+    for (const { end } of openStreams.values()) end();
   });
 
   async function handler(request: FastifyRequest, reply: FastifyReply) {
@@ -48,7 +50,10 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
     reply.raw.once('close', () => {
       if (!reply.raw.writableFinished) end();
     });
-    const hub = options.createContext(request, ended.signal);
+    const disconnect = () => {
+      if (openStreams.has(reply)) reply.raw.destroy();
+    };
+    const hub = options.createContext(request, { signal: ended.signal, disconnect });
     const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), { hub });
     const { status, body } = response;
     const headers = readHeaders(response);
@@ -70,10 +75,10 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
       return sendReply(reply, tooManyStreams);
     }
     const stopGuard = streamGuard.watch({ request, scopeKey: request.scopeKey, end });
-    openStreams.add(stream);
+    openStreams.set(reply, stream);
     if (closing.aborted) end();
     reply.raw.once('close', () => {
-      openStreams.delete(stream);
+      openStreams.delete(reply);
       stopGuard();
       releaseSlot();
     });
@@ -84,7 +89,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
   app.get('/graphql', handler);
   app.post('/graphql', bodyLimitOptions, handler);
   const methods = ['PUT', 'PATCH', 'DELETE'];
-  rejectOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
+  rejectOtherMethods(app, { url: '/graphql', methods, allowed: allowedMethods });
 }
 
 function redirectToGraphiql(request: FastifyRequest): Reply {
@@ -131,6 +136,8 @@ function readHeaders(response: Response): Record<string, string> {
     const name = key.toLowerCase();
     if (name !== 'content-length' && name !== 'connection') headers[name] = value;
   });
+  // When it refuses malformed parameters, Yoga lists its own methods, which include QUERY.
+  if (headers['allow'] && response.status !== 405) headers['allow'] = allowedMethods;
   return headers;
 }
 

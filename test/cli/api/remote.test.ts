@@ -121,7 +121,8 @@ it.each<[string, RequestListener]>([
 it.each([
   [413, '{"error":"The body exceeds 3 MB."}', 'REQUEST_TOO_LARGE', 'The body exceeds 3 MB.'],
   [413, '<html>Request Entity Too Large</html>', 'REQUEST_TOO_LARGE', 'proxy'],
-  [503, '{"error":"The database is not available yet."}', 'INVALID_RESPONSE', 'not available yet'],
+  [503, '{"error":"The database is not available yet."}', 'SERVER_UNREACHABLE', 'not available yet'],
+  [502, '<html>Bad Gateway</html>', 'SERVER_UNREACHABLE', 'HTTP 502'],
 ])('the remote API client shows the reason for HTTP %i with %s', async (status, body, code, reason) => {
   await withServer(
     (_request, response) => response.writeHead(status).end(body),

@@ -106,7 +106,7 @@ describe('a token-authenticated subscription', () => {
       ({ store }: StartedHub, id: number) =>
         store.prisma.apiToken.update({ where: { id }, data: { clusters: '["cluster2"]' } }),
     ],
-  ])('ends with a `complete` event within 5 seconds after the token %s', async (_name, change) => {
+  ])('is disconnected within 5 seconds after the token %s', async (_name, change) => {
     const hub = await start();
     const { row, text } = await issueToken(hub);
     const others = await issueToken(hub);
@@ -115,7 +115,7 @@ describe('a token-authenticated subscription', () => {
     await Promise.all([watched.started, other.started]);
     const before = Date.now();
     await change(hub, row.id);
-    expect(await watched.ended).toBe('complete');
+    expect(await watched.ended).toContain('NetworkError');
     expect(Date.now() - before).toBeLessThan(5000);
     await systemClock.sleep(1500);
     expect(other.hasEnded()).toBe(false);
@@ -190,7 +190,7 @@ describe('a server without authentication', () => {
     expect(await get(hub)).toBe(200);
     const { row, text } = await issueToken(hub);
     expect([await get(hub), await get(hub, bearer(text))]).toEqual([401, 200]);
-    expect(await watched.ended).toBe('complete');
+    expect(await watched.ended).toContain('NetworkError');
     await tokensOf(hub).revoke(row.id);
     expect([await get(hub), await get(hub, bearer(text))]).toEqual([401, 401]);
   });

@@ -290,7 +290,7 @@ describe('sign-in with an API token', () => {
     });
     const { ended } = await watch(browser);
     await tokens().revoke(row.id);
-    expect(await ended).toContain('event: complete');
+    expect(await ended).toBe('disconnected');
     expect(await readSession(browser)).toBe(401);
   });
 
@@ -307,18 +307,18 @@ describe('sign-in with an API token', () => {
   });
 });
 
-/** Subscribes to template changes. `ended` resolves with the body when the stream closes. */
+/** Subscribes to template changes. `ended` resolves with the body, unless the server closes the connection. */
 async function watch(browser: Browser): Promise<{ readonly ended: Promise<string> }> {
   const query = encodeURIComponent('subscription { templateChanged(after: 0) { kind } }');
   const headers = { accept: 'text/event-stream' };
   const response = await browser.send(`${hub.url}/graphql?query=${query}`, { headers });
   expect(response.status).toBe(200);
-  return { ended: response.text() };
+  return { ended: response.text().catch(() => 'disconnected') };
 }
 
 it('the server ends the subscriptions of a session when the user logs out', async () => {
   const { browser } = await signIn();
   const { ended } = await watch(browser);
   await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: hub.url } });
-  expect(await ended).toContain('event: complete');
+  expect(await ended).toBe('disconnected');
 });

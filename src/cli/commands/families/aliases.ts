@@ -6,7 +6,12 @@ import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { CommandFailed } from '../../errors.ts';
 import { createNote, styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
-import { followReplication, requestRuns, type WatchInvocation } from '../replication/run-watcher.ts';
+import {
+  followReplication,
+  toWaitingClient,
+  requestRuns,
+  type WatchInvocation,
+} from '../replication/run-watcher.ts';
 
 export const aliasFields = graphql(`
   fragment AliasFields on FamilyChannel {
@@ -183,13 +188,14 @@ const pollIntervalMs = 1000;
 export async function waitForChannel(api: ApiClient, target: Target, invocation: WatchInvocation) {
   const { clock } = invocation.context;
   const deadline = clock.now() + (invocation.options.timeout ?? Infinity);
-  const lacking = (await fetchDelays(api, target)).filter(({ status }) => status !== 'RENAMING');
+  const waiting = toWaitingClient(api, { context: invocation.context, deadline });
+  const lacking = (await fetchDelays(waiting, target)).filter(({ status }) => status !== 'RENAMING');
   const clusterIds = [...new Set(lacking.map(({ clusterId }) => clusterId))];
   const runs = await Promise.all(clusterIds.map((clusterId) => requestRuns(api, { clusterId })));
   if (runs.length > 0) await followReplication(api, runs.flat(), invocation);
   const fetchAll = async () => {
-    const delays = await fetchDelays(api, target);
-    return delays.length > 0 ? delays : fetchListingDelays(api, target);
+    const delays = await fetchDelays(waiting, target);
+    return delays.length > 0 ? delays : fetchListingDelays(waiting, target);
   };
   await waitForRenames(fetchAll, target, { ...invocation.context, deadline });
 }
@@ -206,12 +212,13 @@ export function waitForListing(
   { clusterIds, ...target }: Target & { readonly clusterIds: readonly string[] },
   context: WaitContext,
 ): Promise<void> {
+  const waiting = toWaitingClient(api, { context, deadline: context.deadline });
   const fetchOwn = async () =>
-    (await fetchListingDelays(api, target)).filter(({ clusterId }) => clusterIds.includes(clusterId));
+    (await fetchListingDelays(waiting, target)).filter(({ clusterId }) => clusterIds.includes(clusterId));
   return waitForRenames(fetchOwn, target, context);
 }
 
-type WaitContext = Pick<WatchInvocation['context'], 'clock' | 'signal'> & { readonly deadline: number };
+type WaitContext = WatchInvocation['context'] & { readonly deadline: number };
 
 async function waitForRenames(
   fetchCurrent: () => Promise<Delay[]>,

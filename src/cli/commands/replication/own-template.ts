@@ -5,7 +5,13 @@ import type { ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import { writeError } from '../../output/writer.ts';
 import type { RunDetails, RunView } from './run-view.ts';
-import { assertRunsSucceeded, followReplication, printRuns, type WatchInvocation } from './run-watcher.ts';
+import {
+  assertRunsSucceeded,
+  followReplication,
+  printRuns,
+  toWaitingClient,
+  type WatchInvocation,
+} from './run-watcher.ts';
 
 const progressDocument = graphql(`
   query ($clusterId: String!, $vmid: Int!) {
@@ -69,12 +75,15 @@ export async function followOwnTemplate(
 ): Promise<void> {
   const { options, context } = invocation;
   const deadline = context.clock.now() + (options.timeout ?? Infinity);
-  const runs = await followReplication(api, [run], invocation, (related) => mayLeave(api, own, related));
+  const runs = await followReplication(api, [run], invocation, (client, related) =>
+    mayLeave(client, own, related),
+  );
+  const waiting = toWaitingClient(api, { context, deadline });
   // Without `--server`, this process applies the names before it exits.
   if (options.server !== undefined && runs[0]?.outcome === 'SUCCEEDED')
-    await waitForNames(api, own, deadline, invocation);
+    await waitForNames(waiting, own, deadline, invocation);
   printRuns(runs, invocation);
-  const { isKnown, lacking } = await readProgress(api, own);
+  const { isKnown, lacking } = await readProgress(waiting, own);
   for (const { node, reason, status } of lacking)
     writeError(context, `Node ${node} cannot clone the template yet: ${toSingleLine(reason ?? status)}`);
   const isOwnRun = (item: RunDetails) =>

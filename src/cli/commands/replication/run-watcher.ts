@@ -4,6 +4,7 @@ import { sleepUnlessAborted } from '../../../lib/clock.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
+import { retryDuringOutages } from '../../api/outages.ts';
 import { parseDurationArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, noClustersError } from '../../errors.ts';
@@ -81,7 +82,9 @@ export async function followReplication(
   const isDone = (run: RunView) => isFinished(run) || isSuspended(run);
   for (;;) {
     const seen = new Set([...requested, ...related].map((run) => run.databaseId));
-    const found = (await listRelatedRuns(api, requested)).filter((run) => !seen.has(run.databaseId));
+    const found = (await listRelatedRuns(toWaitingClient(api, watch), requested)).filter(
+      (run) => !seen.has(run.databaseId),
+    );
     const watched = await watchRuns(api, found, { ...watch, isDone, mayLeave });
     related.push(...watched);
     if (!watched.every(isDone)) break;
@@ -157,7 +160,7 @@ interface Watch extends WatchInvocation {
   /** Returns whether to stop waiting for a run. */
   readonly isDone: (run: RunView) => boolean;
   /** Returns whether to stop waiting although some of the runs are not done. */
-  readonly mayLeave?: (runs: readonly RunDetails[]) => Promise<boolean>;
+  readonly mayLeave?: (api: ApiClient, runs: readonly RunDetails[]) => Promise<boolean>;
 }
 
 function startWatch({ options, context }: WatchInvocation): Watch {
@@ -167,6 +170,14 @@ function startWatch({ options, context }: WatchInvocation): Watch {
     deadline: context.clock.now() + (options.timeout ?? Infinity),
     isDone: isFinished,
   };
+}
+
+/** Returns a client for the queries of a command that waits outside a progress view. See `retryDuringOutages`. */
+export function toWaitingClient(
+  api: ApiClient,
+  { context, deadline }: { readonly context: CliContext; readonly deadline: number },
+): ApiClient {
+  return retryDuringOutages(api, { context, deadline, log: (line) => writeError(context, line) });
 }
 
 async function watchRuns(
@@ -180,12 +191,13 @@ async function watchRuns(
   const { createProgressView } = await import('../../output/progress.ts');
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
-  return pollRuns(api, runIds, { ...watch, view }).finally(() => view.end());
+  const client = retryDuringOutages(api, { ...watch, log: (line) => view.log(line) });
+  return pollRuns(client, runIds, { ...watch, view }).finally(() => view.end());
 }
 
-/** Creates the error thrown when waiting for runs times out or is interrupted. */
+/** Creates the error thrown when waiting for runs times out, is interrupted or fails. */
 function watchEndedError(
-  end: 'INTERRUPTED' | 'TIMEOUT',
+  end: 'INTERRUPTED' | 'TIMEOUT' | CommandFailed,
   runs: readonly RunView[],
   runIds: readonly number[],
   { timeout = 0, server }: WatchInvocation['options'],
@@ -200,7 +212,8 @@ function watchEndedError(
     `${summary.charAt(0).toUpperCase()}${summary.slice(1)}.`,
     `${executor} will continue the remaining steps. See: template-hub replicate status ${ids[0] ?? ''}`,
   ];
-  return new CommandFailed(end, lines.join('\n'));
+  if (typeof end === 'string') return new CommandFailed(end, lines.join('\n'));
+  return new CommandFailed(end.code, [end.message, ...lines].join('\n'), { cause: end });
 }
 
 export function printRuns(runs: readonly RunView[], { options, context }: WatchInvocation): void {
@@ -249,12 +262,13 @@ async function pollRuns(
   while (!signal.aborted) {
     try {
       runs = await Promise.all(runIds.map((runId) => fetchRun(api, runId)));
+      showRuns(runs, view, waitMessages);
+      if (runs.every(isDone) || (await mayLeave?.(api, runs))) return runs;
     } catch (error) {
       if (signal.aborted) break;
-      throw error;
+      if (!(error instanceof CommandFailed) || error.code === 'RUN_NOT_FOUND') throw error;
+      throw watchEndedError(clock.now() < deadline ? error : 'TIMEOUT', runs, runIds, options);
     }
-    showRuns(runs, view, waitMessages);
-    if (runs.every(isDone) || (await mayLeave?.(runs))) return runs;
     const left = deadline - clock.now();
     if (left <= 0) throw watchEndedError('TIMEOUT', runs, runIds, options);
     await sleepUnlessAborted(clock, Math.min(left, interval), signal);

@@ -9,6 +9,7 @@ import {
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
+import { retryDuringOutage } from '../../subscriptions/outages.ts';
 import { runTables, type RunState } from '../../subscriptions/shared-reads.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder, defineEnum } from '../builder.ts';
@@ -182,7 +183,8 @@ builder.subscriptionField('replicationRun', (t) =>
 async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number | RunState> {
   const { clock, signal, prisma, store, server } = context;
   // Run states are shared by all subscribers, so first check that this caller can access the run.
-  if (!(await prisma.replicationRun.findUnique({ where: { id: runId }, select: { id: true } }))) {
+  const findRun = () => prisma.replicationRun.findUnique({ where: { id: runId }, select: { id: true } });
+  if (!(await retryDuringOutage(context, findRun))) {
     yield runId;
     return;
   }
@@ -198,9 +200,11 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
   for await (const _ of wake) {
     const now = store.revision.current();
     if (revision && isUnchanged(runTables, revision, now)) continue;
-    const { versions, value } = server.readRunState(runId);
-    revision = versions;
-    const state = await value;
+    const state = await retryDuringOutage(context, () => {
+      const { versions, value } = server.readRunState(runId);
+      revision = versions;
+      return value;
+    });
     if (state.fingerprint !== lastFingerprint) yield lastFingerprint === '' ? runId : state;
     lastFingerprint = state.fingerprint;
     if (state.final) return;

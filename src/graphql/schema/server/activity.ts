@@ -1,6 +1,7 @@
 import { encodeGlobalID } from '@pothos/plugin-relay';
 import type { GraphqlContext } from '../../context.ts';
 import { hasActivity, type Activity } from '../../subscriptions/activity-query.ts';
+import { retryDuringOutage } from '../../subscriptions/outages.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 
@@ -89,16 +90,15 @@ builder.subscriptionField('activity', (t) =>
 );
 
 /** Yields activity since the cursor. A slow consumer receives only the latest state of each object. */
-async function* watchActivity(
-  after: string | undefined,
-  { clock, signal, caller, server: { activity } }: GraphqlContext,
-): AsyncGenerator<Activity> {
+async function* watchActivity(after: string | undefined, context: GraphqlContext): AsyncGenerator<Activity> {
+  const { clock, signal, caller } = context;
+  const { activity } = context.server;
   const listen = (notify: () => void) => activity.listen(notify);
-  await activity.poll();
+  await retryDuringOutage(context, () => activity.poll());
   let cursor = after;
   let isFirst = true;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {
-    const update = await activity.read(cursor, caller);
+    const update = await retryDuringOutage(context, () => activity.read(cursor, caller));
     cursor = update.cursor;
     if (isFirst || hasActivity(update)) yield update;
     isFirst = false;

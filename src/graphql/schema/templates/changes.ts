@@ -3,6 +3,7 @@ import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';
+import { retryDuringOutage } from '../../subscriptions/outages.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
@@ -182,21 +183,25 @@ builder.subscriptionField('templateChanged', (t) =>
 async function* watchChanges(filter: ChangeFilter, context: GraphqlContext): AsyncGenerator<TemplateChange> {
   const { clock, signal, services, prisma, store, server } = context;
   const where = { clusterId: filter.clusterId ?? undefined, vmid: filter.vmid ?? undefined };
-  let last = filter.after ?? (await findStart(context, where));
+  let last = filter.after ?? (await retryDuringOutage(context, () => findStart(context, where)));
   const listen = (notify: () => void) => services.jobs?.events.on('template', notify) ?? (() => undefined);
   let revision: TableVersions | undefined;
   for await (const _ of watch({ clock, interval: pollIntervalMs, signal, listen })) {
     const now = store.revision.current();
     if (revision && isUnchanged(['template_changes'], revision, now)) continue;
-    const { versions, value } = server.readLastChange();
-    revision = versions;
-    const end = await value;
+    const end = await retryDuringOutage(context, () => {
+      const { versions, value } = server.readLastChange();
+      revision = versions;
+      return value;
+    });
     for (;;) {
-      const changes = await prisma.templateChange.findMany({
-        where: { ...where, id: { gt: last, lte: end } },
-        orderBy: { id: 'asc' },
-        take: batchSize,
-      });
+      const changes = await retryDuringOutage(context, () =>
+        prisma.templateChange.findMany({
+          where: { ...where, id: { gt: last, lte: end } },
+          orderBy: { id: 'asc' },
+          take: batchSize,
+        }),
+      );
       yield* changes;
       last = changes.at(-1)?.id ?? last;
       if (changes.length < batchSize) break;

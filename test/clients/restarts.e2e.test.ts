@@ -1,0 +1,115 @@
+/** Tests subscriptions and waiting commands while PostgreSQL or the server restarts. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { createClient } from 'graphql-sse';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { openStartupServer } from '../../src/server/startup-server.ts';
+import { startHubInProcess } from '../cli/support.ts';
+import { startPostgres, type PostgresServer } from '../support/postgres.ts';
+import { reservePort } from '../support/reserve-port.ts';
+import { createScaledClock } from '../support/scaled-clock.ts';
+import { startHubWithRuns, type HubWithRuns } from './start-hub-with-runs.ts';
+
+const clock = createScaledClock(10);
+let postgres: PostgresServer;
+let databaseUrl: string;
+let address: { host: string; port: number };
+let hub: HubWithRuns;
+
+const startServer = (empty = true) => startHubWithRuns({ databaseUrl, settings: address, clock, empty });
+
+beforeAll(async () => {
+  postgres = await startPostgres();
+  databaseUrl = await postgres.createDatabase('hub');
+  address = { host: '127.0.0.1', port: await reservePort() };
+  await (await startServer(false)).close();
+});
+afterAll(() => postgres.stop());
+beforeEach(async () => {
+  hub = await startServer();
+});
+afterEach(() => hub.close());
+
+/** Records what a graphql-sse client receives. */
+function subscribe(query: string, retryAttempts = 0): unknown[] {
+  const client = createClient({ url: `${hub.url}/graphql`, retryAttempts, retry: () => delay(100) });
+  onTestFinished(() => client.dispose());
+  const seen: unknown[] = [];
+  client.subscribe(
+    { query: `subscription { ${query} }` },
+    {
+      next: ({ data, errors }) => seen.push(errors ?? Object.values(data ?? {})[0]),
+      error: (error) => seen.push(error),
+      complete: () => seen.push('complete'),
+    },
+  );
+  return seen;
+}
+
+/** Starts a command that waits for a new run, and returns once it polls. */
+async function startWaiting(options: readonly string[] = [], commandClock = clock) {
+  const { replicationRun } = hub.store.prisma;
+  const before = await replicationRun.count();
+  const command = startHubInProcess(['replicate', 'run', '--json', '--server', hub.url, ...options], {
+    folder: import.meta.dirname,
+    clock: commandClock,
+  });
+  await expect.poll(() => replicationRun.count()).toBe(before + 1);
+  await delay(300);
+  const { id: runId } = await replicationRun.findFirstOrThrow({ orderBy: { id: 'desc' } });
+  return { ended: command.ended, runId };
+}
+
+const queued = { status: 'QUEUED' };
+const finished = { status: 'FINISHED' };
+
+test('subscriptions and a waiting command carry on after PostgreSQL restarts', async () => {
+  const { ended, runId } = await startWaiting();
+  const changes = 'templateChanged(clusterId: "cluster1", vmid: 4711, after: 0) { name }';
+  const queries = [`replicationRun(id: ${runId}) { status }`, 'activity { complete }', changes];
+  const before = queries.map((query) => subscribe(query));
+  await expect.poll(() => before.flat()).toHaveLength(2);
+  const resume = await postgres.pause();
+  const during = queries.map((query) => subscribe(query));
+  await delay(1500);
+  await resume();
+  await expect.poll(() => during.flat()).toHaveLength(2);
+  await hub.store.prisma.templateChange.create({
+    data: { at: new Date(), kind: 'MOVED', clusterId: 'cluster1', vmid: 4711, name: 'later' },
+  });
+  await hub.engine.finish(runId, 'SUCCEEDED');
+  for (const [run, activity, change] of [before, during]) {
+    await expect.poll(() => run).toEqual([queued, finished, 'complete']);
+    await expect.poll(() => change).toEqual([{ name: 'later' }]);
+    await expect.poll(() => activity?.at(-1)).toEqual({ complete: true });
+  }
+  expect(await ended).toMatchObject({ code: 0, stdout: expect.stringContaining('SUCCEEDED') });
+});
+
+test('a subscription and a waiting command carry on after the server restarts', async () => {
+  const { ended, runId } = await startWaiting();
+  const run = subscribe(`replicationRun(id: ${runId}) { status }`, 100);
+  await expect.poll(() => run).toEqual([queued]);
+  await hub.close();
+  await delay(300);
+  const starting = await openStartupServer(address);
+  await delay(500);
+  await starting.close();
+  hub = await startServer();
+  await expect.poll(() => run).toEqual([queued, queued]);
+  await hub.engine.finish(runId, 'SUCCEEDED');
+  await expect.poll(() => run).toEqual([queued, queued, finished, 'complete']);
+  const { code, stderr } = await ended;
+  expect([code, stderr.match(/Trying again/g)?.length]).toEqual([0, 1]);
+});
+
+test.each([
+  ['TIMEOUT', ['--timeout', '20s'], 10],
+  ['SERVER_UNREACHABLE', [], 200],
+])('a command whose server stays away ends with %s, and names its run', async (code, options, speed) => {
+  const { ended, runId } = await startWaiting(options, createScaledClock(speed));
+  await hub.close();
+  const { stderr } = await ended;
+  hub = await startServer();
+  expect(stderr).toContain(`"code":"${code}"`);
+  expect(stderr).toContain(`replicate status ${runId}`);
+});
