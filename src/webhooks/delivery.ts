@@ -4,6 +4,7 @@ import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { Log } from '../lib/log.ts';
+import { parseRetryAfter } from '../lib/retry-after.ts';
 import type { Vault } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 import { decodeStandardSecret } from './input.ts';
@@ -11,10 +12,13 @@ import { createChangeMessage, createEventMessage, type WebhookMessage } from './
 import {
   claimNextDelivery,
   deactivateWebhook,
+  holdDeliveries,
+  maxRetryAfterMs,
   releaseClaim,
   whereClaimed,
   type ClaimedDelivery,
 } from './outbox.ts';
+import { describeRefusal, isReceiverGone } from './refusals.ts';
 import type { WebhookTransport } from './transport.ts';
 
 export interface DeliveryContext {
@@ -101,7 +105,7 @@ function logDelivery(logger: Log<'debug' | 'warn'>, decision: DeliveryDecision, 
   if (decision === 'RETRY') logger.debug(fields, 'Webhook delivery failed; will retry');
   if (decision === 'FAILED')
     logger.warn(fields, 'Webhook delivery failed repeatedly; continuing with the next message');
-  if (decision === 'GONE') logger.warn(fields, 'Webhook deactivated because the receiver returned 410 Gone');
+  if (decision === 'GONE') logger.warn(fields, 'Webhook deactivated because its receiver is gone');
 }
 
 /** The result of one delivery attempt. */
@@ -111,6 +115,8 @@ export interface DeliveryOutcome {
   readonly status: number | null;
   /** Error message, or null on success. */
   readonly error: string | null;
+  /** How long the receiver wants no further request, in milliseconds. */
+  readonly retryAfterMs?: number;
 }
 
 export interface DeliveryAttempt {
@@ -124,9 +130,6 @@ export interface DeliveryAttempt {
   readonly timeLimitMs: number;
   readonly signal: AbortSignal;
 }
-
-/** The HTTP status (410 Gone) that a receiver returns to unsubscribe. */
-export const goneStatus = 410;
 
 /**
  * Signs a message and makes one attempt to send it. Delivery failures are returned as an outcome; the promise
@@ -151,21 +154,20 @@ export async function attemptDelivery(attempt: DeliveryAttempt): Promise<Deliver
       'webhook-signature': signer.sign(message.id, new Date(now), message.body),
       'x-template-hub-event': message.event,
     };
-    const { status } = await send({ url: url.href, headers, body: message.body, timeLimitMs, signal });
-    const delivered = status >= 200 && status < 300;
-    return { delivered, status, error: delivered ? null : describeStatus(status) };
+    const response = await send({ url: url.href, headers, body: message.body, timeLimitMs, signal });
+    const { status, retryAfter } = response;
+    if (status >= 200 && status < 300) return { delivered: true, status, error: null };
+    const error = describeRefusal(response, { url: webhook.url, secret });
+    return {
+      delivered: false,
+      status,
+      error,
+      retryAfterMs: parseRetryAfter(retryAfter, now, maxRetryAfterMs),
+    };
   } catch (error) {
     signal.throwIfAborted();
     return { delivered: false, status: null, error: describeError(error).slice(0, 500) };
   }
-}
-
-function describeStatus(status: number): string {
-  if (status === goneStatus) return 'The receiver returned HTTP 410 Gone, so the webhook was deactivated.';
-  if (status >= 300 && status < 400) {
-    return `The receiver returned HTTP ${status}. Redirects are not followed; change the webhook URL to the final URL.`;
-  }
-  return `The receiver returned HTTP ${status}.`;
 }
 
 export interface WebhookRetryPolicy extends Backoff {
@@ -192,26 +194,35 @@ async function recordOutcome(
       where: { id: delivery.id, deliveredAt: null },
       data: { ...lastResult, deliveredAt: now, failedAt: null, notBefore: null },
     });
+    if (delivery.webhook.retryAfter) await holdDeliveries(store.prisma, delivery.webhookId, null);
     return 'DELIVERED';
   }
   const where = whereClaimed(delivery);
-  if (outcome.status === goneStatus) {
+  if (isReceiverGone(delivery.webhook, outcome.status)) {
     return store.transaction(async (database) => {
-      const data = { ...lastResult, failedAt: now, notBefore: null };
+      const lastError = `The webhook was deactivated. ${outcome.error}`;
+      const data = { ...lastResult, lastError, failedAt: now, notBefore: null };
       const { count } = await database.webhookDelivery.updateMany({ where, data });
       if (count === 0) return 'RETRY';
       await deactivateWebhook(database, delivery.webhookId, now);
       return 'GONE';
     });
   }
-  const next = scheduleRetry(context, delivery.attempts);
-  await store.prisma.webhookDelivery.updateMany({ where, data: { ...lastResult, ...next } });
+  const { retryAfterMs = 0 } = outcome;
+  const data = { ...lastResult, ...scheduleRetry(context, delivery.attempts, retryAfterMs) };
+  await store.transaction(async (database) => {
+    const { count } = await database.webhookDelivery.updateMany({ where, data });
+    const until = retryAfterMs > 0 ? new Date(now.getTime() + retryAfterMs) : null;
+    if (count > 0 && (until ?? delivery.webhook.retryAfter))
+      await holdDeliveries(database, delivery.webhookId, until);
+  });
   // Further attempts come from `retryFailedDeliveries`, and would repeat the warning.
   return delivery.attempts === context.retry.attempts ? 'FAILED' : 'RETRY';
 }
 
-function scheduleRetry({ clock, random, retry }: DeliveryContext, attempts: number) {
+function scheduleRetry({ clock, random, retry }: DeliveryContext, attempts: number, minDelayMs: number) {
   const now = clock.now();
   if (attempts >= retry.attempts) return { failedAt: new Date(now), notBefore: null };
-  return { failedAt: null, notBefore: new Date(now + computeBackoff(attempts, retry, random)) };
+  const delayMs = Math.max(minDelayMs, computeBackoff(attempts, retry, random));
+  return { failedAt: null, notBefore: new Date(now + delayMs) };
 }

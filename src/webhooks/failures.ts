@@ -1,20 +1,27 @@
 /** Rules for when a webhook counts as failing, and for which failed deliveries are sent again. */
-import type { WebhookDelivery } from '../../prisma/types.ts';
+import type { Webhook, WebhookDelivery } from '../../prisma/types.ts';
 import { chunk } from '../store/chunk.ts';
 import type { Store } from '../store/store.ts';
-import { goneStatus } from './delivery.ts';
 import { parseEventProblem } from './notification.ts';
+import { maxRetryDelayMs } from './outbox.ts';
+import { goneStatuses, isReceiverGone } from './refusals.ts';
 
 /** Eight attempts take five to ten minutes, which is longer than a receiver needs to restart. */
-const undeliverable = { deliveredAt: null, attempts: { gte: 8 }, webhook: { active: true } };
+const maxQuietAttempts = 8;
 
-const deactivatedByReceiver = { lastStatus: goneStatus, webhook: { active: false } };
+const undeliverable = { deliveredAt: null, attempts: { gte: maxQuietAttempts }, webhook: { active: true } };
+
+const deactivatedByReceiver = { lastStatus: { in: goneStatuses }, webhook: { active: false } };
+
+const heldByReceiver = { attempts: { gt: 0 }, webhook: { active: true, retryAfter: { not: null } } };
+
+type FailedDelivery = WebhookDelivery & { readonly webhook: Webhook };
 
 /** Returns each webhook's newest undeliverable message, unless a later one has arrived. */
-export async function listLastFailures({ prisma }: Store): Promise<WebhookDelivery[]> {
+export async function listLastFailures({ prisma }: Store): Promise<FailedDelivery[]> {
   const failed = await prisma.webhookDelivery.groupBy({
     by: ['webhookId'],
-    where: { deliveredAt: null, OR: [undeliverable, deactivatedByReceiver] },
+    where: { deliveredAt: null, OR: [undeliverable, deactivatedByReceiver, heldByReceiver] },
     _max: { id: true },
   });
   if (failed.length === 0) return [];
@@ -22,7 +29,15 @@ export async function listLastFailures({ prisma }: Store): Promise<WebhookDelive
     const id = _max.id ?? 0;
     return { id, webhook: { deliveries: { none: { id: { gte: id }, deliveredAt: { not: null } } } } };
   });
-  return prisma.webhookDelivery.findMany({ where: { OR } });
+  const deliveries = await prisma.webhookDelivery.findMany({ where: { OR }, include: { webhook: true } });
+  return deliveries.filter(needsAttention);
+}
+
+/** A webhook that a person has disabled needs no attention, and neither does a short `Retry-After`. */
+function needsAttention({ webhook, lastStatus, attempts, createdAt }: FailedDelivery): boolean {
+  if (!webhook.active) return isReceiverGone(webhook, lastStatus);
+  const delayMs = (webhook.retryAfter ?? createdAt).getTime() - createdAt.getTime();
+  return attempts >= maxQuietAttempts || delayMs > maxRetryDelayMs;
 }
 
 /**

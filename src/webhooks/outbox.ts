@@ -5,14 +5,29 @@ import type { Store } from '../store/store.ts';
 
 export type ClaimedDelivery = WebhookDelivery & { readonly webhook: Webhook };
 
-/** The longest time between two attempts, and so until a receiver's recovery is noticed. */
+/** The longest time between two attempts, unless the receiver sends `Retry-After`. */
 export const maxRetryDelayMs = 10 * 60_000;
+
+/** The longest `Retry-After` that is followed. Receivers have daily quotas. */
+export const maxRetryAfterMs = 24 * 60 * 60_000;
 
 const pendingDeliveries = { deliveredAt: null, failedAt: null, webhook: { active: true } };
 
-/** Returns whether a delivery has stopped waiting, either for its next attempt or for a server's claim to expire. */
-function isDue(notBefore: Date | null, now: number, claimMs: number): boolean {
-  return !isWaitingUntil(notBefore, now, Math.max(maxRetryDelayMs, claimMs));
+/** Returns whether a delivery has stopped waiting: for its next attempt, for a server's claim, and for its receiver. */
+function isDue(
+  { notBefore, webhook }: Pick<WebhookDelivery, 'notBefore'> & { webhook: Pick<Webhook, 'retryAfter'> },
+  now: number,
+  claimMs: number,
+): boolean {
+  return (
+    !isWaitingUntil(notBefore, now, Math.max(maxRetryDelayMs, claimMs)) &&
+    !isWaitingUntil(webhook.retryAfter, now, maxRetryAfterMs)
+  );
+}
+
+/** Holds back all messages of a webhook until a time, or ends that wait. */
+export async function holdDeliveries(database: Database, id: number, until: Date | null): Promise<void> {
+  await database.webhook.updateMany({ where: { id }, data: { retryAfter: until } });
 }
 
 /** Returns the IDs of webhooks whose oldest pending delivery is due at `now` (epoch milliseconds). */
@@ -27,11 +42,9 @@ export async function findDueWebhooks({ prisma }: Store, now: number, claimMs: n
   const deliveries = await prisma.webhookDelivery.findMany({
     where: { id: { in: ids } },
     orderBy: { id: 'asc' },
-    select: { webhookId: true, notBefore: true },
+    select: { webhookId: true, notBefore: true, webhook: { select: { retryAfter: true } } },
   });
-  return deliveries
-    .filter(({ notBefore }) => isDue(notBefore, now, claimMs))
-    .map(({ webhookId }) => webhookId);
+  return deliveries.filter((delivery) => isDue(delivery, now, claimMs)).map(({ webhookId }) => webhookId);
 }
 
 export interface ClaimOptions {
@@ -57,7 +70,7 @@ export async function claimNextDelivery(
     orderBy: { id: 'asc' },
     include: { webhook: true },
   });
-  if (head === null || !isDue(head.notBefore, now, claimMs)) return undefined;
+  if (head === null || !isDue(head, now, claimMs)) return undefined;
   const attempts = head.attempts + 1;
   const notBefore = new Date(now + claimMs);
   const { count } = await prisma.webhookDelivery.updateMany({
@@ -86,6 +99,7 @@ export async function releaseClaim({ prisma }: Store, delivery: ClaimedDelivery)
  * the transaction that changes the webhook's URL, format or secret.
  */
 export async function resetPendingDeliveries(database: Database, webhookId: number): Promise<void> {
+  await holdDeliveries(database, webhookId, null);
   await database.webhookDelivery.updateMany({
     where: { webhookId, deliveredAt: null, failedAt: null },
     data: { attempts: 0, notBefore: null },

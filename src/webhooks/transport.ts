@@ -16,11 +16,19 @@ export interface WebhookRequest {
   readonly signal: AbortSignal;
 }
 
+export interface WebhookResponse {
+  readonly status: number;
+  /** The start of the body, if the status is 400 or higher. */
+  readonly body?: string;
+  /** The `Retry-After` header. */
+  readonly retryAfter?: string;
+}
+
 /**
- * Sends a POST request and returns the HTTP status, including error statuses. Rejects on a network error or
+ * Sends a POST request and returns the response, including error statuses. Rejects on a network error or
  * timeout, or with the signal's reason if aborted.
  */
-export type WebhookTransport = (request: WebhookRequest) => Promise<{ readonly status: number }>;
+export type WebhookTransport = (request: WebhookRequest) => Promise<WebhookResponse>;
 
 /** Maximum number of response bytes to read before closing the connection. */
 const maxResponseBytes = 64 * 1024;
@@ -82,7 +90,7 @@ function checkAddress(rule: AddressRule, address: string, host: string): void {
 async function post(
   { url, headers, body, timeLimitMs, signal }: WebhookRequest,
   dnsLookup: LookupFunction,
-): Promise<{ readonly status: number }> {
+): Promise<WebhookResponse> {
   const stream = got.stream.post(url, {
     headers: { 'user-agent': 'template-hub', 'content-type': 'application/json', ...headers },
     body,
@@ -95,9 +103,11 @@ async function post(
     timeout: { request: timeLimitMs },
     signal,
   });
+  const chunks: Buffer[] = [];
   try {
     let received = 0;
     for await (const chunk of stream) {
+      chunks.push(chunk);
       received += Buffer.byteLength(chunk);
       if (received > maxResponseBytes) break;
     }
@@ -107,7 +117,8 @@ async function post(
   }
   const status = stream.response?.statusCode;
   if (status === undefined) throw new Error('The receiver closed the connection without responding.');
-  return { status };
+  const text = status >= 400 ? Buffer.concat(chunks).toString('utf8', 0, maxResponseBytes) : '';
+  return { status, body: text || undefined, retryAfter: stream.response?.headers['retry-after'] };
 }
 
 function describeFailure(error: unknown, timeLimitMs: number): string {

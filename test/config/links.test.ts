@@ -83,6 +83,7 @@ test.each([
     [{ ...link, templates: { includ: {} } }],
     /links\[0\]\.templates\.includ: is not recognized; did you mean "include"/,
   ],
+  [[{ ...link, schedule: '0 2 31 4 *' }], /links\[0\]\.schedule: must recur/],
   [[{ ...link, schedule: 'at night' }], /links\[0\]\.schedule: must be a cron expression/],
   [
     [{ ...link, to: 'unpinned' }],

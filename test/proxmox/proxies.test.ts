@@ -5,8 +5,9 @@ import { pipeline } from 'node:stream';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { bypassProxyForLoopback, openProxyTunnel } from '../../src/lib/proxy.ts';
+import { parseRetryAfter } from '../../src/lib/retry-after.ts';
 import type { ProxmoxConnection } from '../../src/proxmox/http/connection.ts';
-import { parseRetryAfter } from '../../src/proxmox/http/retry.ts';
+import { maxRetryAfterMs } from '../../src/proxmox/http/retry.ts';
 import { fetchServerCertificate } from '../../src/proxmox/http/tls.ts';
 import type { Transport } from '../../src/proxmox/http/transport.ts';
 import { drive, ManualClock } from '../support/manual-clock.ts';
@@ -179,6 +180,6 @@ describe('a client behind a reverse proxy', () => {
     ['86400', 900_000],
     ['soon', undefined],
   ])('parses the Retry-After header "%s" as a delay of %s ms', (header, ms) => {
-    expect(parseRetryAfter(header, 10_000)).toBe(ms);
+    expect(parseRetryAfter(header, 10_000, maxRetryAfterMs)).toBe(ms);
   });
 });

@@ -19,7 +19,7 @@ import {
   type Finding,
 } from '../../features/doctor/index.ts';
 import { familySchema } from '../../features/families/index.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../../features/placements/index.ts';
+import { storedPolicySchema, type ReplicationPolicy } from '../../features/placements/index.ts';
 import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import { quoteShell } from '../../lib/shell.ts';
@@ -264,7 +264,7 @@ export async function readStoredPolicies(
 ): Promise<ReadonlyMap<string, ReplicationPolicy>> {
   const entries = await readStore(async ({ prisma }) =>
     (await prisma.replicationPolicy.findMany()).flatMap(({ clusterId, policy }) => {
-      const parsed = replicationPolicySchema.safeParse(JSON.parse(policy));
+      const parsed = storedPolicySchema.safeParse(JSON.parse(policy));
       return parsed.success ? [[clusterId, parsed.data] as const] : [];
     }),
   );

@@ -2,6 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { defaultGraceDays } from '../../domain/defaults.ts';
 import { vmidSchema } from '../../domain/vmid.ts';
+import { isRecurring, notRecurringMessage } from '../../lib/cron.ts';
 import { maxLength } from '../../lib/validation.ts';
 import { channelName, expandAlias, listAliases, sanitizeGuestName } from '../placements/index.ts';
 import { findFatalSettings } from './customization.ts';
@@ -151,6 +152,9 @@ function checkDefinition(family: Definition, context: z.RefinementCtx): void {
       : 'is required, unless the family has a "source"';
     context.addIssue({ code: 'custom', path: [key], message });
   }
+  const schedule = family.source?.schedule;
+  if (schedule !== undefined && !isRecurring(schedule))
+    context.addIssue({ code: 'custom', path: ['source', 'schedule'], message: notRecurringMessage });
 }
 
 /** A family with a source selects no template by name, because any guest owner can choose a name. */

@@ -11,7 +11,7 @@ import { digest } from '../../lib/digest.ts';
 import { parseJson } from '../../lib/json.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
-import { defaultPolicy, replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+import { defaultPolicy, storedPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 
 /** Something that keeps a copy, removal or transfer from being made, or a warning about it. */
 export interface FoundBlocker extends Reason {
@@ -89,7 +89,7 @@ export function listCurrentBlockers(
 /** Returns the first valid policy of these: the one stored through the API, the clusters file's, and the default. */
 export function choosePolicy(cluster: { policy: { policy: string } | null; filePolicy: string | null }) {
   const parse = (json?: string | null) =>
-    json ? replicationPolicySchema.safeParse(parseJson(json)).data : undefined;
+    json ? storedPolicySchema.safeParse(parseJson(json)).data : undefined;
   return parse(cluster.policy?.policy) ?? parse(cluster.filePolicy) ?? defaultPolicy;
 }
 

@@ -114,6 +114,7 @@ export {
   defaultPolicy,
   getDefaultClusterLimit,
   replicationPolicySchema,
+  storedPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
   type ReplicationPolicyInput,

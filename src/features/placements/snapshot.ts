@@ -29,7 +29,7 @@ import { readBaseOrders, type BaseOrder } from './base-orders.ts';
 import { blockerInputColumns, choosePolicy } from './blockers.ts';
 import type { Namesake } from './current-original.ts';
 import { parseUpcomingWork, type UpcomingWork, type DueWork } from './due-work.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+import { storedPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
 
 export interface SnapshotChannel {
@@ -171,7 +171,7 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly recoveredBuilds?: ReadonlySet<string>;
 }
 
-const linkRules = replicationPolicySchema
+const linkRules = storedPolicySchema
   .pick({ paused: true, templates: true, schedule: true, quietHours: true, timezone: true, outdated: true })
   .strip();
 

@@ -3,6 +3,7 @@ import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/types.ts
 import {
   inQuietHours,
   replicationPolicySchema,
+  storedPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../placements/index.ts';
@@ -97,7 +98,7 @@ function choosePolicy(
 }
 
 function parseStored(engine: PolicySources, stored: StoredPolicy): ReplicationPolicy | undefined {
-  const parsed = replicationPolicySchema.safeParse(JSON.parse(stored.policy));
+  const parsed = storedPolicySchema.safeParse(JSON.parse(stored.policy));
   if (parsed.success) return parsed.data;
   const { clusterId } = stored;
   engine.logger.warn(

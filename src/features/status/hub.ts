@@ -5,7 +5,6 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import { cliStep, localStep, shellStep } from '../../domain/remedy.ts';
 import { hasRejectedReload, readExpectedServers, readServers } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
-import { goneStatus } from '../../webhooks/delivery.ts';
 import { listLastFailures } from '../../webhooks/failures.ts';
 import { advise, type ProblemSource } from './problem.ts';
 import { readFailingStages } from './stages.ts';
@@ -190,15 +189,19 @@ const unwritableDatabase = createProblem(
   },
 );
 
+function adviseOnWebhook({ active, retryAfter }: { active: boolean; retryAfter: Date | null }): string {
+  if (!active) return 'Correct the URL and enable the webhook again, or delete it';
+  return retryAfter
+    ? 'Delivery resumes at the time that the receiver has set. Raise its limit, or send it fewer events'
+    : 'Repair the receiver or correct the URL, and delivery resumes within ten minutes';
+}
+
 const readFailingWebhooks: ProblemSource = async (store) => {
   if (store.scope?.hub === false) return [];
-  return (await listLastFailures(store)).map(({ webhookId, lastStatus }) => {
+  return (await listLastFailures(store)).map(({ webhookId, lastStatus, webhook }) => {
     // The stored error can name the receiver, which not every caller may see.
     const cause = lastStatus === null ? 'cannot be reached' : `returned HTTP ${lastStatus}`;
-    const advice =
-      lastStatus === goneStatus
-        ? 'Correct the URL and enable the webhook again, or delete it'
-        : 'Repair the receiver or correct the URL, and delivery resumes within ten minutes';
+    const advice = adviseOnWebhook(webhook);
     return createProblem(
       {},
       {

@@ -1,6 +1,7 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import type { Log } from '../../lib/log.ts';
+import { parseRetryAfter } from '../../lib/retry-after.ts';
 import { withSpan, type SpanOptions } from '../../telemetry/tracing.ts';
 import {
   classifyFailure,
@@ -21,7 +22,7 @@ import type { Authorization } from '../session.ts';
 import { isUpid } from '../tasks/upid.ts';
 import { encodeForm, encodeUpload, type Call } from './call.ts';
 import { checkRowLimit, checkValueLimit, parseEnvelope, parseErrorBody, truncate } from './response.ts';
-import { parseRetryAfter } from './retry.ts';
+import { maxRetryAfterMs } from './retry.ts';
 import {
   TransportError,
   withTimeout,
@@ -133,7 +134,7 @@ export class Requester {
       status,
       advice: failure.code === 'UNAUTHENTICATED' ? getCredentialsHint(this.#options.clusterId) : undefined,
       serverMessage: redact(message, secrets),
-      retryAfterMs: parseRetryAfter(retryAfter, this.#options.clock.now()),
+      retryAfterMs: parseRetryAfter(retryAfter, this.#options.clock.now(), maxRetryAfterMs),
     });
   }
 

@@ -21,7 +21,7 @@ const requestBackoff: Backoff = { firstMs: 500, maxMs: 10_000, jitter: [0.5, 1.5
  */
 const maxWaitMs = 60_000;
 /** The upper limit for Retry-After, so that an incorrect header cannot suspend a step for days. */
-const maxRetryAfterMs = 15 * 60_000;
+export const maxRetryAfterMs = 15 * 60_000;
 
 /**
  * Retries with exponential backoff and jitter until the operation succeeds, fails permanently or runs out of
@@ -40,15 +40,4 @@ export function withRetries<Result>(options: RetryOptions, attempt: () => Promis
 /** Returns the retry delay in milliseconds: 0.5 s, doubling up to 10 s, with ±50% jitter. */
 export function computeRetryDelay(tried: number, random: Random): number {
   return computeBackoff(tried, requestBackoff, random);
-}
-
-/**
- * Converts a Retry-After header to milliseconds from `now`. Returns undefined if the header is missing or invalid.
- *
- * @see RFC 9110, section 10.2.3
- */
-export function parseRetryAfter(header: string | undefined, now: number): number | undefined {
-  if (header === undefined) return undefined;
-  const ms = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - now;
-  return ms > 0 ? Math.min(ms, maxRetryAfterMs) : undefined;
 }

@@ -35,3 +35,9 @@ it('expands <node> in an alias', () => {
   const { aliases } = familySchema.parse({ ...image, aliases: { stable: 'debian-<node>' } });
   expect(Object.values(aliases).map((alias) => expandAlias(alias, 'pve1'))).toEqual(['debian-pve1']);
 });
+
+it('a schedule that never fires is refused, unless it is already stored', () => {
+  const family = { ...image, source: { ...image.source, schedule: '0 2 30 2 *' } };
+  expect(familySchema.safeParse(family).error?.issues).toMatchObject([{ path: ['source', 'schedule'] }]);
+  expect(parseStoredFamily(JSON.stringify(family)).source).toMatchObject(family.source);
+});

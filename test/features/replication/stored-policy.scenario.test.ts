@@ -84,3 +84,12 @@ test('an invalid policy cannot be saved', async () => {
   await prisma.replicationPolicy.create({ data: { clusterId, policy: '{"nodez":{}}' } });
   expect(await plan(server)).toMatchObject({ pve2: 'EXCLUDED' });
 });
+
+test('a stored policy whose schedule never fires still applies, but cannot be saved again', async () => {
+  const policy = { nodes: { exclude: ['pve3'] }, schedule: '0 2 30 2 *' };
+  await server.store.prisma.replicationPolicy.create({ data: { clusterId, policy: JSON.stringify(policy) } });
+  expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'WAITING', pve3: 'EXCLUDED' });
+  await expect(server.replicator.setPolicy({ clusterId, policy })).rejects.toMatchObject({
+    code: 'INVALID_POLICY',
+  });
+});

@@ -12,11 +12,13 @@ export interface ReceivedRequest {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** A status code, a status code with headers, or `hang` to never respond. */
+/** A status code, a status code with a body and headers, or `hang` to never respond. */
 export type ReceiverResponse =
   | number
   | 'hang'
-  | { readonly status: number; readonly location?: string; readonly connection?: string };
+  | ({ readonly status: number } & Partial<
+      Record<'body' | 'location' | 'connection' | 'retry-after', string>
+    >);
 
 /** A loopback HTTP server that records webhook requests. */
 export interface Receiver {
@@ -51,8 +53,8 @@ export async function startReceiver(port = 0, tls?: { cert: string; key: string 
     requests.push(received);
     const reaction = await receiver.react(received, requests.length - 1);
     if (reaction === 'hang') return;
-    const { status, ...more } = typeof reaction === 'number' ? { status: reaction } : reaction;
-    response.writeHead(status, more).end('ignored response body');
+    const { status, body, ...headers } = typeof reaction === 'number' ? { status: reaction } : reaction;
+    response.writeHead(status, headers).end(body);
   }
 }
 

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import {
   defaultPolicy,
   replicationPolicySchema,
-  validatePolicy,
+  storedPolicySchema,
   type ReplicationPolicy,
 } from '../../../features/placements/index.ts';
 import { dropAllNulls } from '../../../lib/validation.ts';
@@ -67,7 +67,7 @@ export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof polic
     storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
     limits: { ...limits, perCluster: scalesWithNodes ? null : perCluster },
   };
-  return { clusterId, source, storedAt, policy: validatePolicy(dropAllNulls(raw)) };
+  return { clusterId, source, storedAt, policy: storedPolicySchema.parse(dropAllNulls(raw)) };
 }
 
 /** Converts a policy from the format used in the clusters file to GraphQL input. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { vmidRangeSchema, vmidSchema } from '../../../domain/vmid.ts';
 import { defaultKeepPreviousDays } from '../../../inventory/previous-images.ts';
-import { parseCron } from '../../../lib/cron.ts';
+import { isRecurring, notRecurringMessage, parseCron } from '../../../lib/cron.ts';
 import { maxLength } from '../../../lib/validation.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
 
@@ -84,7 +84,7 @@ export const replicationPolicySchema = z.strictObject({
     })
     .default({ perSource: 1, perTarget: 1, perStorage: 2 }),
   /** Cron expression for automatic runs. If omitted, runs start at the server's configured interval. */
-  schedule: cron.optional(),
+  schedule: cron.refine(isRecurring, notRecurringMessage).optional(),
   quietHours: z.array(quietHoursSchema).default([]),
   /** The time zone for `schedule` and `quietHours`. */
   timezone: timezone.default('UTC'),
@@ -113,6 +113,9 @@ export const replicationPolicySchema = z.strictObject({
   /** Whether to keep or remove replicas whose source no longer exists. */
   orphans: z.enum(['keep', 'remove']).default('keep'),
 });
+
+/** Also accepts a schedule that never fires. Ignoring such a stored policy would lift all its other restrictions. */
+export const storedPolicySchema = replicationPolicySchema.extend({ schedule: cron.optional() });
 
 export type ReplicationPolicy = z.output<typeof replicationPolicySchema>;
 /** A policy before defaults are applied. */

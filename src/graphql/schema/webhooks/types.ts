@@ -177,7 +177,7 @@ export const WebhookRef = builder.prismaNode('Webhook', {
     }),
     active: t.exposeBoolean('active', {
       description:
-        'Whether the webhook receives events. False if it was disabled or the receiver responded with HTTP 410.',
+        'Whether the webhook receives events. False if it was disabled or the receiver responded with HTTP 410 (Discord: also 404).',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),
