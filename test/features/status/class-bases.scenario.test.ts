@@ -130,7 +130,7 @@ test('the warning outlasts changes to the class', async () => {
   await lab.succeed('scan');
   await lab.add(base, 'windows');
   await lab.succeed('class edit 1 --start');
-  await lab.succeed('class deploy 1');
+  await lab.succeed('class deploy 1 --base 9000');
   await lab.succeed('class remove-students 1 1 --yes');
   expect(await lab.readAfter(3)).toHaveLength(1);
 });
