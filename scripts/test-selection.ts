@@ -69,7 +69,7 @@ export const gateTests = {
     'features/clones/storages.',
     'features/families/{aliases,api}.',
     'features/links/transfers.',
-    'dashboard/{overview,roster}.',
+    'dashboard/{outcomes,overview,roster}.',
     'webhooks/events.',
   ],
 } satisfies Record<string, readonly string[]>;

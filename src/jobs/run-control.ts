@@ -28,7 +28,7 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
 /**
  * Queues a new run for the work that a finished run did not complete. Unless the run handler defines `retry`,
  * the FAILED and CANCELLED steps move to the new run. Each step keeps its token, because lineage markers and
- * dependent steps refer to that token.
+ * dependent steps refer to that token. A run that was already retried has passed its work on to that retry.
  *
  * @throws {JobError} `RUN_NOT_FOUND`, `RUN_NOT_FINISHED`, `NOTHING_TO_RETRY`, `IDEMPOTENCY_CONFLICT`
  */
@@ -43,7 +43,16 @@ export async function retryRun(engine: Engine, runId: number, trigger: ManualTri
   if (run.outcome === 'SUCCEEDED') {
     throw new JobError('NOTHING_TO_RETRY', `Run ${runId} has no failed steps to retry.`);
   }
-  return engine.handlers.runs[run.kind].retry?.(run, trigger) ?? repeatSteps(engine, run, trigger);
+  const { replicationRun } = engine.store.prisma;
+  const earlier =
+    run.retryRunId === null ? null : await replicationRun.findUnique({ where: { id: run.retryRunId } });
+  if (earlier?.outcome === 'SUCCEEDED')
+    throw new JobError('NOTHING_TO_RETRY', `Run ${runId} was retried as run ${earlier.id}, which succeeded.`);
+  if (earlier) return earlier.status === 'FINISHED' ? retryRun(engine, earlier.id, trigger) : earlier;
+  const retry = await (engine.handlers.runs[run.kind].retry?.(run, trigger) ??
+    repeatSteps(engine, run, trigger));
+  await replicationRun.update({ where: { id: runId }, data: { retryRunId: retry.id } });
+  return retry;
 }
 
 async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger): Promise<RunRow> {

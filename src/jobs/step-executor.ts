@@ -1,5 +1,6 @@
 import type { ProblemCode } from '../domain/problem-codes.ts';
 import { formatCause, type Reason } from '../domain/reason.ts';
+import { endSentence } from '../domain/sentence.ts';
 import { computeBackoff } from '../lib/backoff.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
@@ -299,17 +300,14 @@ function includeAdvice<Change extends ErrorColumns>(step: StepRow, change: Chang
 }
 
 /**
- * Builds the error message of a failed rollback: the error that caused the rollback, if there was one, then the guest
- * that remains, and then the rollback's own error.
+ * Builds the error message of a failed rollback: the error that caused the rollback, if there was one, then what may
+ * remain, and then the rollback's own error. The guest may be gone, and only the check of a storage may have failed.
  */
 function includeRollbackCause<Change extends ErrorColumns>(step: StepRow, change: Change): Change {
   const { because } = readRollbackState(step);
-  const guest = step.vmid === null ? 'guest' : `guest ${step.vmid}`;
-  if (because === undefined)
-    return {
-      ...change,
-      errorMessage: `A rollback failed, so the incomplete ${guest} remains: ${change.errorMessage}`,
-    };
-  const errorMessage = `${because.errorMessage} (rollback also failed, so the incomplete ${guest} remains: ${change.errorMessage})`;
+  const guest = step.vmid === null ? 'the incomplete guest' : `guest ${step.vmid}`;
+  const failure = `The rollback could not confirm that ${guest} and its disks are gone: ${change.errorMessage}`;
+  if (because === undefined) return { ...change, errorMessage: failure };
+  const errorMessage = `${endSentence(because.errorMessage)} ${failure}`;
   return { ...change, errorMessage, errorDetail: change.errorDetail ?? because.errorDetail };
 }

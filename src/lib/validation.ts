@@ -9,13 +9,35 @@ export interface InputIssue {
   readonly cause: z.ZodError;
 }
 
+/** Parse options that put zod's own messages into words that can follow the name of a field. */
+export const plainMessages = { error: describeIssue };
+
+const units: Readonly<Partial<Record<string, string>>> = { string: 'character', array: 'item' };
+
+function describeIssue(issue: z.core.$ZodRawIssue): string | undefined {
+  if (issue.code === 'invalid_type' && issue.input === undefined) return 'is required';
+  if (issue.code === 'invalid_type' && issue.expected === 'int') return 'must be a whole number';
+  if (issue.code === 'invalid_value') return `must be one of ${issue.values.join(', ')}`;
+  if (issue.code === 'invalid_format')
+    return issue.format === 'url' ? 'must be a URL' : 'has an invalid format';
+  if (issue.code !== 'too_small' && issue.code !== 'too_big') return undefined;
+  const [limit, inclusive, exclusive] =
+    issue.code === 'too_small'
+      ? [issue.minimum, 'at least', 'more than']
+      : [issue.maximum, 'at most', 'less than'];
+  const bound = `${issue.inclusive ? inclusive : exclusive} ${limit}`;
+  const unit = units[issue.origin];
+  if (unit === undefined) return `must be ${bound}`;
+  return bound === 'at least 1' ? 'must not be empty' : `must have ${bound} ${unit}${limit === 1 ? '' : 's'}`;
+}
+
 /** Validates an input against a schema. On failure, throws the error returned by `createError`. */
 export function parseInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,
   createError: (issue: InputIssue) => Error,
 ): z.output<Schema> {
-  const result = schema.safeParse(input);
+  const result = schema.safeParse(input, plainMessages);
   if (result.success) return result.data;
   const [issue] = result.error.issues;
   const field = (issue?.path ?? []).map(String);

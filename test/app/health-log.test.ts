@@ -43,6 +43,7 @@ const run: RunRow = {
   progressAt: null,
   advancedAt: null,
   requeuedAt: null,
+  retryRunId: null,
   errorCode: null,
   errorMessage: null,
   cancelRequestedAt: null,

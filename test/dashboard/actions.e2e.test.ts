@@ -92,7 +92,7 @@ describe('the dashboard', () => {
     await other.getByLabel('Excluded nodes').fill('beta2');
     await press('Save policy');
     await expect.poll(readSource).toBe('STORED');
-    await other.getByText('The policy changed while you were editing').waitFor();
+    await other.getByText('A setting changed while you were editing').waitFor();
     await other.context().close();
     await press('Reset policy');
     await sheet().getByRole('button', { name: 'Reset policy' }).click();

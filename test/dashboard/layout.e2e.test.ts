@@ -158,7 +158,7 @@ describe('the dashboard layout', () => {
     await page.getByLabel('URL').fill('http://127.0.0.1:9/message?token=key');
     await press('Save webhook');
     await page.getByRole('cell', { name: 'Gotify' }).waitFor();
-    await page.getByRole('alert').filter({ hasText: 'ECONNREFUSED' }).waitFor();
+    await page.locator('.toast').filter({ hasText: 'ECONNREFUSED' }).waitFor();
     await press('Edit');
     await page.getByLabel('Format').selectOption('Discord');
     await press('Save webhook');

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { z } from 'zod';
-import { isStorable, maxLength } from '../../src/lib/validation.ts';
+import { isStorable, maxLength, plainMessages } from '../../src/lib/validation.ts';
 
 test.each([
   ['', true],
@@ -26,4 +26,17 @@ test('maxLength keeps later checks from running on an overlong text', () => {
   expect(schema.safeParse('abcd').error?.issues.map(({ code }) => code)).toEqual(['too_big']);
   expect(schema.parse('abc')).toBe('abc');
   expect(check.mock.calls.map(([text]) => text)).toEqual(['abc']);
+});
+
+test.each<[z.ZodType, unknown, string]>([
+  [z.int().min(100), 5, 'must be at least 100'],
+  [z.int().positive(), 0, 'must be more than 0'],
+  [z.int().max(64), 65, 'must be at most 64'],
+  [z.int(), 1.5, 'must be a whole number'],
+  [z.string(), undefined, 'is required'],
+  [z.array(z.int()).min(1), [], 'must not be empty'],
+  [z.string().min(16), 'short', 'must have at least 16 characters'],
+  [z.int().min(1, 'has its own message'), 0, 'has its own message'],
+])("zod's messages are put into plain words (case %#)", (schema, value, message) => {
+  expect(schema.safeParse(value, plainMessages).error?.issues[0]?.message).toBe(message);
 });

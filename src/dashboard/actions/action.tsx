@@ -1,40 +1,49 @@
 import type { ComponentChildren } from 'preact';
-import { useState } from 'preact/hooks';
-import { findCliHint } from '../../domain/host-commands.ts';
-import { Advice, Commands } from '../components/snippet.tsx';
-import { showToast } from '../components/toasts.tsx';
-import { RequestError, type FieldError } from '../live/client.ts';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { fail, hasFailed, succeeded, type Outcome } from '../live/outcome.ts';
+import { attempt } from './attempt.ts';
+import { showOutcome } from './toasts.tsx';
 
-export type { FieldError };
+/**
+ * A function that calls the server. The key stays the same until the action has succeeded, so that repeating it after
+ * a lost response does not do the work twice.
+ */
+export type Action = (request: { readonly idempotencyKey: string }) => Promise<Outcome>;
 
-/** A function that calls the server and resolves to a list of errors, which is empty on success. */
-export type Action = () => Promise<readonly FieldError[]>;
-
-/** Returns a function that runs an action, along with the busy state and the latest errors. */
-export function useAction() {
-  const [state, setState] = useState<{ isBusy: boolean; errors: readonly FieldError[] }>({
-    isBusy: false,
-    errors: [],
-  });
-  /** Runs an action and returns whether it succeeded. */
-  const run = async (action: Action): Promise<boolean> => {
-    setState({ isBusy: true, errors: [] });
-    const errors = await action().catch(toFieldErrors);
-    setState({ isBusy: false, errors });
-    return errors.length === 0;
-  };
-  const clear = () => setState((before) => (before.errors.length > 0 ? { ...before, errors: [] } : before));
-  return { ...state, run, clear };
+interface ActionOptions {
+  /** Whether the caller renders `failure`, as a form does. Otherwise a toast shows it. */
+  readonly showsFailure?: boolean;
 }
 
-/** Converts a `RequestError` to form errors. Other errors are rethrown. */
-export function toFieldErrors(error: unknown): FieldError[] {
-  if (!(error instanceof RequestError)) throw error;
-  const message =
-    error.code === 'SERVER_UNAVAILABLE'
-      ? 'The server did not respond. Check whether the action took effect before you retry.'
-      : error.message;
-  return [{ message, field: null }];
+const createKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+const conflictMessage =
+  'Your earlier request took effect, but without your latest changes. Submit again only if you want both.';
+
+/** Returns a function that runs an action and reports its outcome, along with the busy state and the latest failure. */
+export function useAction({ showsFailure = false }: ActionOptions = {}) {
+  const [state, setState] = useState({ isBusy: false, failure: succeeded });
+  const key = useRef(createKey());
+  const isMounted = useRef(true);
+  useLayoutEffect(() => () => void (isMounted.current = false), []);
+  /** @param success - The toast's message. Without it, only warnings are announced. */
+  const run = async (action: Action, success?: string): Promise<Outcome> => {
+    setState({ isBusy: true, failure: succeeded });
+    const response = await attempt(() => action({ idempotencyKey: key.current }));
+    const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
+    const outcome = isConflict ? fail(conflictMessage) : response;
+    if (isConflict || !hasFailed(outcome)) key.current = createKey();
+    // The user may have closed the form in the meantime.
+    const isShownInForm = showsFailure && isMounted.current && hasFailed(outcome);
+    if (!isShownInForm) showOutcome(outcome, success);
+    else if (outcome.runNumbers?.length)
+      showOutcome({ ...succeeded, runNumbers: outcome.runNumbers }, 'Only a part of the work has started.');
+    setState({ isBusy: false, failure: isShownInForm ? outcome : succeeded });
+    return outcome;
+  };
+  const clear = () =>
+    setState((before) => (hasFailed(before.failure) ? { ...before, failure: succeeded } : before));
+  return { ...state, run, clear };
 }
 
 interface ActionButtonProps {
@@ -46,52 +55,17 @@ interface ActionButtonProps {
   readonly success?: string;
 }
 
-/** Renders a button that runs an action immediately. Errors are displayed beside the button. */
+/** Renders a button that runs an action immediately. A toast shows the outcome. */
 export function ActionButton({ action, children, isPrimary, isDisabled, success }: ActionButtonProps) {
-  const { isBusy, errors, run } = useAction();
-  const start = async () => {
-    if ((await run(action)) && success) showToast(success);
-  };
+  const { isBusy, run } = useAction();
   return (
-    <>
-      <button
-        type="button"
-        class={isPrimary ? 'primary' : undefined}
-        disabled={isBusy || isDisabled}
-        onClick={() => void start()}
-      >
-        {children}
-      </button>
-      <UserErrors errors={errors} />
-    </>
-  );
-}
-
-/** Scrolls to the errors in a long dialog, whose submit button is visible at any scroll position. */
-function revealInDialog(element: HTMLElement | null): void {
-  if (element?.closest('dialog')) element.scrollIntoView({ block: 'nearest' });
-}
-
-export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
-  if (errors.length === 0) return null;
-  return (
-    <div class="notice bad" role="alert" ref={revealInDialog}>
-      {errors.map(({ message, field, commands = [] }) => (
-        <div key={`${field?.join('.')} ${message}`}>
-          {message.includes('\n') ? <Advice message={message} /> : message}
-          <ErrorCommands commands={commands} />
-        </div>
-      ))}
-    </div>
-  );
-}
-
-function ErrorCommands({ commands }: { commands: readonly string[] }) {
-  if (commands.length === 0 || findCliHint(commands)) return null;
-  return (
-    <details open>
-      <summary>An administrator can fix this.</summary>
-      <Commands commands={commands} label="commands for a Proxmox node" />
-    </details>
+    <button
+      type="button"
+      class={isPrimary ? 'primary' : undefined}
+      disabled={isBusy || isDisabled}
+      onClick={() => void run(action, success)}
+    >
+      {children}
+    </button>
   );
 }

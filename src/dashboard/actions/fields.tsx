@@ -1,10 +1,7 @@
-import { createContext, type ComponentChildren } from 'preact';
-import { useContext, useId } from 'preact/hooks';
-import type { FieldError } from './action.tsx';
+import type { ComponentChildren } from 'preact';
+import { useId } from 'preact/hooks';
+import { FieldMessages } from './form-errors.tsx';
 import { isOption } from './input-parsers.ts';
-
-/** Errors of the enclosing form. Each field displays the errors that match its name. */
-export const FieldErrorsContext = createContext<readonly FieldError[]>([]);
 
 /** Connects a form value to an input component. */
 export interface FieldBinding<Value> {
@@ -12,11 +9,15 @@ export interface FieldBinding<Value> {
   readonly name: string;
   readonly label: string;
   readonly hint?: string;
+  /** Replaces the server's errors, if the field has another unit than the API. See `FormField`. */
+  readonly rule?: string;
   readonly value: Value;
   change(value: Value): void;
 }
 
-export type FieldTexts<Form> = Readonly<Record<keyof Form, readonly [label: string, hint?: string]>>;
+export type FieldTexts<Form> = Readonly<
+  Record<keyof Form, readonly [label: string, hint?: string, rule?: string]>
+>;
 
 /** Returns a function that creates the binding for a named form field. */
 export function bindForm<Form extends object>(
@@ -25,33 +26,19 @@ export function bindForm<Form extends object>(
   texts: FieldTexts<Form>,
 ) {
   return <Name extends keyof Form & string>(name: Name): FieldBinding<Form[Name]> => {
-    const [label, hint] = texts[name];
-    return { name, label, hint, value: form[name], change: (value) => change({ ...form, [name]: value }) };
+    const [label, hint, rule] = texts[name];
+    return {
+      name,
+      label,
+      hint,
+      rule,
+      value: form[name],
+      change: (value) => change({ ...form, [name]: value }),
+    };
   };
 }
 
-/** Returns the errors of a field, including those of its nested fields. */
-export function findFieldErrors(fieldErrors: readonly FieldError[], name: string): FieldError[] {
-  return fieldErrors.filter(({ field }) => field && `.${field.join('.')}.`.includes(`.${name}.`));
-}
-
 type FieldLabels = Pick<FieldBinding<unknown>, 'name' | 'label' | 'hint'>;
-
-/** Renders the hint and the errors of a field. */
-export function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & { id?: string }) {
-  const fieldErrors = findFieldErrors(useContext(FieldErrorsContext), name);
-  return (
-    <small id={id}>
-      {hint}
-      {/* A roster can have an error in every line. The form lists all of them beside its submit button. */}
-      {fieldErrors.slice(0, 3).map(({ message }) => (
-        <strong key={message} class="field-error">
-          {message}
-        </strong>
-      ))}
-    </small>
-  );
-}
 
 /** Groups several inputs under one label. */
 export function FieldGroup({ name, label, hint, children }: FieldLabels & { children: ComponentChildren }) {
@@ -59,7 +46,7 @@ export function FieldGroup({ name, label, hint, children }: FieldLabels & { chil
     <fieldset class="field">
       <legend>{label}</legend>
       {children}
-      <FieldMessages name={name} hint={hint} />
+      <FieldMessages name={name} label={label} hint={hint} />
     </fieldset>
   );
 }
@@ -77,6 +64,9 @@ export function TextField(props: TextFieldProps) {
   const { name, label, hint, value, change, type = 'text', inputMode, isRequired, choices } = props;
   const id = useId();
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => change(currentTarget.value);
+  // The server receives a substitute for such text, so its range would not explain the error.
+  const isMistyped = inputMode === 'numeric' && !/^\s*\d{0,9}\s*$/.test(value);
+  const rule = isMistyped ? 'must be a whole number of up to nine digits' : props.rule;
   const shared = {
     id,
     value,
@@ -100,7 +90,7 @@ export function TextField(props: TextFieldProps) {
           ))}
         </datalist>
       )}
-      <FieldMessages id={`${id}-more`} name={name} hint={hint} />
+      <FieldMessages id={`${id}-more`} name={name} label={label} hint={hint} rule={rule} />
     </div>
   );
 }
@@ -129,7 +119,7 @@ export function SelectField<Value extends string>(
           </option>
         ))}
       </select>
-      <FieldMessages id={`${id}-more`} name={name} hint={hint} />
+      <FieldMessages id={`${id}-more`} name={name} label={label} hint={hint} />
     </div>
   );
 }
@@ -151,7 +141,7 @@ export function CheckField({ name, label, hint, value, change }: FieldBinding<bo
   return (
     <div class="field">
       <Checkbox label={label} value={value} change={change} />
-      <FieldMessages name={name} hint={hint} />
+      <FieldMessages name={name} label={label} hint={hint} />
     </div>
   );
 }

@@ -11,7 +11,7 @@ export function parseList(text: string): string[] {
 /** Parses a GraphQL `Int`. Returns 0 for invalid input, leaving the server to report the valid range. */
 export function parseInteger(text: string): number {
   const value = Number(text);
-  return Number.isInteger(value) && value < 2 ** 31 ? value : 0;
+  return Number.isInteger(value) && Math.abs(value) < 2 ** 31 ? value : 0;
 }
 
 /** Parses a VMID range. Returns null if both bounds are empty. */

@@ -2,25 +2,18 @@ import { TriangleAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
-import { showToast } from '../components/toasts.tsx';
-import { RequestError } from '../live/client.ts';
-import { useAction, UserErrors, type Action, type FieldError } from './action.tsx';
+import { combineOutcomes, hasFailed } from '../live/outcome.ts';
+import { useAction, type Action } from './action.tsx';
 import { getButtonClass } from './button-class.ts';
-import { FieldErrorsContext } from './fields.tsx';
-
-/** The result of a mutation or its dry run. */
-export interface ActionResult<Plan> {
-  readonly userErrors: readonly FieldError[];
-  readonly plan: Plan;
-  /** Database ID of the run that the mutation started. */
-  readonly runNumber?: number;
-}
+import { Feedback, PreviewFeedback } from './feedback.tsx';
+import { FormErrors } from './form-errors.tsx';
+import { usePreview, type PreviewResult } from './use-preview.ts';
 
 export interface ActionRequest {
   /** Whether to return the plan without executing it. */
   readonly dryRun: boolean;
-  /** A key that is generated once per preview, so that submitting twice runs the action only once. */
-  readonly idempotencyKey: string;
+  /** A key with which submitting twice runs the action only once. Null for a dry run. */
+  readonly idempotencyKey: string | null;
   /** Confirmation text entered by the user. */
   readonly confirm?: string;
 }
@@ -40,14 +33,14 @@ interface ConfirmationProps {
 interface ActionSheetProps<Plan> extends ConfirmationProps {
   /** Fields to show above the preview. */
   readonly children?: ComponentChildren;
-  /** The values of the fields in `children`. The preview is reloaded when a value changes. */
+  /** The values of the fields in `children`, as JSON. The preview is reloaded when a value changes. */
   readonly inputs?: readonly unknown[];
   /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;
-  /** Returns whether the plan contains any changes. */
+  /** Returns whether the plan contains any changes. Without this function, every plan without errors does. */
   hasWork?(plan: Plan): boolean;
   /** @param confirmed - The plan that the user saw. Undefined for a dry run. */
-  submit(request: ActionRequest, confirmed?: Plan): Promise<ActionResult<Plan>>;
+  submit(request: ActionRequest, confirmed?: Plan): Promise<PreviewResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
 }
 
@@ -57,71 +50,54 @@ const debounceMs = 500;
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const { title, start, warning, success = 'Request accepted.', children, inputs = [] } = props;
   const { nameToConfirm, hasWork, submit, describe, onClose } = props;
-  const key = useRef('');
-  const [result, setResult] = useState<ActionResult<Plan>>();
-  const [failure, setFailure] = useState<string>();
-  const [phase, setPhase] = useState<'planning' | 'planned' | 'starting'>('planning');
   const [typed, setTyped] = useState('');
+  const { unsaved, markEdited } = useEdited();
+  const { isBusy, failure, run, clear } = useAction({ showsFailure: true });
+  const isOpening = useRef(true);
+  const preview = usePreview(inputs, {
+    load: () => submit({ dryRun: true, idempotencyKey: null }),
+    delay: isOpening.current ? 0 : debounceMs,
+  });
+  useLayoutEffect(() => void (isOpening.current = false), []);
+  const { plan } = preview;
 
-  const request = async (dryRun: boolean) => {
-    setPhase(dryRun ? 'planning' : 'starting');
-    setFailure(undefined);
-    const idempotencyKey = key.current;
-    try {
-      const response = await submit(
-        { dryRun, idempotencyKey, confirm: typed || undefined },
-        dryRun ? undefined : result?.plan,
-      );
-      // Discard the preview of inputs that have changed since.
-      if (dryRun && idempotencyKey !== key.current) return;
-      if (dryRun || response.userErrors.length > 0) {
-        setResult(response);
-        setPhase('planned');
-      } else {
-        showToast(success, response.runNumber);
-        onClose();
-      }
-    } catch (error) {
-      if (!(error instanceof RequestError)) throw error;
-      if (dryRun) setResult(undefined);
-      setFailure(error.message);
-      setPhase('planned');
-    }
+  const confirm = async () => {
+    const outcome = await run(
+      ({ idempotencyKey }) =>
+        submit({ dryRun: false, idempotencyKey, confirm: typed || undefined }, plan ?? undefined),
+      success,
+    );
+    if (!hasFailed(outcome)) onClose();
+    // After a lost response, the plan must stay, so that the same request can be repeated.
+    else if (outcome.userErrors.every(({ code }) => code !== 'OUTCOME_UNKNOWN')) preview.reload();
   };
-  useLayoutEffect(() => {
-    const timer = setTimeout(() => void request(true), key.current ? debounceMs : 0);
-    key.current = crypto.getRandomValues(new Uint32Array(4)).join('-');
-    setPhase('planning');
-    return () => clearTimeout(timer);
-  }, inputs);
-
-  const confirmName = result && nameToConfirm?.(result.plan);
-  const hasChanges = result && hasWork?.(result.plan);
-  const isReady =
-    phase === 'planned' &&
-    result !== undefined &&
-    (hasChanges ?? result.userErrors.length === 0) &&
-    (confirmName === undefined || typed === confirmName);
+  const confirmName = plan === null ? undefined : nameToConfirm?.(plan);
+  const hasChanges = plan !== null && (hasWork?.(plan) ?? !hasFailed(preview));
+  const isConfirmed = confirmName === undefined || typed === confirmName;
   const action = (
     <button
       type="button"
       class={getSubmitClass(props)}
-      disabled={!isReady}
-      onClick={() => void request(false)}
+      disabled={isBusy || preview.isLoading || !hasChanges || !isConfirmed}
+      onClick={() => void confirm()}
     >
       {start}
     </button>
   );
+  const edit = () => {
+    markEdited();
+    clear();
+  };
   return (
-    <Sheet title={title} onClose={onClose} actions={action}>
-      {hasChanges !== false && <DataLossWarning text={warning} />}
-      {children}
-      <div aria-live="polite">
-        {phase === 'planning' && <p class="loading">Loading preview…</p>}
-        {failure !== undefined && <p class="notice bad">{failure}</p>}
-        {result && <UserErrors errors={result.userErrors} />}
-        {result && describe(result.plan)}
-      </div>
+    <Sheet title={title} unsaved={unsaved} onClose={onClose} actions={action}>
+      {(hasChanges || (plan === null && !hasFailed(preview))) && <DataLossWarning text={warning} />}
+      <FormErrors outcome={combineOutcomes(failure, preview)}>
+        <div onInput={edit}>{children}</div>
+        <div aria-live="polite">
+          <PreviewFeedback preview={preview} failure={failure} />
+          {plan !== null && describe(plan)}
+        </div>
+      </FormErrors>
       {confirmName !== undefined && (
         <label class="field">
           Type “{confirmName}” to confirm
@@ -130,6 +106,12 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
       )}
     </Sheet>
   );
+}
+
+/** Tracks whether the user has changed a field of a dialog. */
+function useEdited() {
+  const [unsaved, setUnsaved] = useState<string>();
+  return { unsaved, markEdited: () => setUnsaved('your changes') };
 }
 
 interface FormSheetProps extends ConfirmationProps {
@@ -142,13 +124,12 @@ interface FormSheetProps extends ConfirmationProps {
 /** Shows a form or confirmation dialog that closes when its action succeeds. */
 export function FormSheet(props: FormSheetProps) {
   const { title, start, warning, success, children, action, onClose } = props;
-  const { isBusy, errors, run } = useAction();
+  const { isBusy, failure, run } = useAction({ showsFailure: true });
+  const { unsaved, markEdited } = useEdited();
   const form = useId();
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (!(await run(action))) return;
-    if (success) showToast(success);
-    onClose();
+    if (!hasFailed(await run(action, success))) onClose();
   };
   const button = (
     <button form={form} class={getSubmitClass(props)} disabled={isBusy || props.isIncomplete}>
@@ -156,12 +137,14 @@ export function FormSheet(props: FormSheetProps) {
     </button>
   );
   return (
-    <Sheet title={title} onClose={onClose} actions={button}>
+    <Sheet title={title} unsaved={unsaved} onClose={onClose} actions={button}>
       <DataLossWarning text={warning} />
-      <form id={form} onSubmit={(event) => void submit(event)}>
-        <FieldErrorsContext.Provider value={errors}>{children}</FieldErrorsContext.Provider>
-      </form>
-      <UserErrors errors={errors} />
+      <FormErrors outcome={failure}>
+        <form id={form} onInput={markEdited} onSubmit={(event) => void submit(event)}>
+          {children}
+        </form>
+        <Feedback outcome={failure} />
+      </FormErrors>
     </Sheet>
   );
 }

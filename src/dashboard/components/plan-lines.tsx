@@ -6,7 +6,6 @@ export const planFields = graphql(`
   fragment Plan on ReplicationPlan {
     clusterId
     errorMessage
-    warnings
     lines {
       sourceVmid
       sourceName
@@ -18,9 +17,6 @@ export const planFields = graphql(`
       trafficBytes
       reasonCode
       reason
-      warnings {
-        message
-      }
     }
     remove {
       vmid
@@ -39,22 +35,20 @@ export const planFields = graphql(`
 
 type Plan = FragmentOf<typeof planFields>;
 
-/** Renders a replication plan: the replicas to create or remove, the blocked replicas and any warnings. */
+/** Renders a replication plan: the replicas to create or remove, and the blocked replicas. */
 export function PlanLines({ plan }: { plan: Plan }) {
   const copies = plan.lines.filter(({ method }) => method !== null);
   const blocked = plan.lines.filter(isHeldUp);
   const idle = blocked.length > 0 ? 'No copy can start.' : 'Nothing to copy.';
-  const total = (field: 'bytes' | 'spaceBytes' | 'trafficBytes') =>
+  const total = (field: 'spaceBytes' | 'trafficBytes') =>
     formatBytes(copies.reduce((sum, line) => sum + Number(line[field] ?? 0), 0));
-  const warnings = new Set(copies.flatMap((line) => line.warnings.map(({ message }) => message)));
   return (
     <section class="plan">
       <h3>{plan.clusterId}</h3>
-      {plan.errorMessage !== null && <p class="notice bad">{plan.errorMessage}</p>}
-      {plan.errorMessage === null && (
+      {(plan.errorMessage === null || copies.length > 0) && (
         <p>
           <strong>
-            {copies.length === 0 ? idle : `${pluralize(copies.length, 'copy', 'copies')}, ${total('bytes')}`}
+            {copies.length === 0 ? idle : addSize(pluralize(copies.length, 'copy', 'copies'), copies)}
           </strong>
         </p>
       )}
@@ -63,11 +57,7 @@ export function PlanLines({ plan }: { plan: Plan }) {
           Expected: {total('spaceBytes')} of space, {total('trafficBytes')} of network traffic
         </p>
       )}
-      <Lines
-        items={copies.map(
-          (line) => `${line.sourceName} → ${line.targetNode}, ${formatBytes(line.bytes ?? 0)}`,
-        )}
-      />
+      <Lines items={copies.map((line) => addSize(`${line.sourceName} → ${line.targetNode}`, [line]))} />
       {blocked.length > 0 && <p>{pluralize(blocked.length, 'copy', 'copies')} blocked or failed:</p>}
       <Lines items={blocked.map((line) => formatReason(line.sourceName, line.targetNode, line.reason))} />
       {plan.remove.length > 0 && (
@@ -80,13 +70,14 @@ export function PlanLines({ plan }: { plan: Plan }) {
         <p>{pluralize(plan.keep.length, 'template or replica', 'templates or replicas')} would be kept:</p>
       )}
       <Lines items={plan.keep.map((kept) => formatReason(kept.name, kept.node, kept.reason))} />
-      {[...plan.warnings, ...warnings].map((warning) => (
-        <p key={warning} class="notice warn">
-          {warning}
-        </p>
-      ))}
     </section>
   );
+}
+
+/** Appends the size of the copies if it is known. An update in place has none, and neither has work that must wait. */
+function addSize(text: string, lines: Plan['lines']): string {
+  const sizes = lines.flatMap(({ bytes }) => (bytes === null ? [] : Number(bytes)));
+  return sizes.length === 0 ? text : `${text}, ${formatBytes(sizes.reduce((sum, size) => sum + size))}`;
 }
 
 function describeRemoval({ name, node, vmid, cause }: Plan['remove'][number]): string {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 interface SheetProps {
   readonly title: string;
@@ -8,28 +8,57 @@ interface SheetProps {
   readonly actions?: ComponentChildren;
   /** An `aside` is a side panel. A `palette` shows only its children, and no title or buttons. */
   readonly layout?: 'aside' | 'palette';
+  /**
+   * Describes what closing the dialog would lose, such as "your changes". A click beside the dialog then does nothing,
+   * and Escape and leaving the page must be confirmed.
+   */
+  readonly unsaved?: string;
   /** Called after the dialog closes. Without this callback, the user cannot dismiss the dialog. */
   onClose?(): void;
 }
 
 /** Shows a native modal dialog, which traps focus and closes on Escape. */
-export function Sheet({ title, children, actions, layout, onClose }: SheetProps) {
+export function Sheet({ title, children, actions, layout, unsaved, onClose }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = useId();
+  const isRemoved = useRef(false);
+  const isPressedOutside = useRef(false);
+  const [isWarned, setWarned] = useState(false);
   useEffect(() => dialog.current?.showModal(), []);
+  // Only a dialog that is closed before it is removed returns the focus to the element that opened it.
+  useLayoutEffect(() => {
+    const element = dialog.current;
+    return () => {
+      isRemoved.current = true;
+      element?.close();
+    };
+  }, []);
+  useEffect(() => {
+    if (unsaved === undefined) return undefined;
+    const confirmLeaving = (event: Event) => event.preventDefault();
+    addEventListener('beforeunload', confirmLeaving);
+    return () => removeEventListener('beforeunload', confirmLeaving);
+  }, [unsaved]);
+  // Selecting text and releasing the button beside the dialog is a click too.
   const closeOutside = (event: MouseEvent) => {
-    if (onClose && event.target === dialog.current) dialog.current?.close();
+    const isOutside = isPressedOutside.current && event.target === dialog.current;
+    if (onClose && isOutside && unsaved === undefined) dialog.current?.close();
   };
-  const keepOpen = (event: Event) => {
-    if (!onClose) event.preventDefault();
+  const cancel = (event: Event) => {
+    // The event of a dismissed file picker bubbles.
+    if (event.target !== dialog.current) return;
+    if (!onClose || (unsaved !== undefined && !isWarned)) event.preventDefault();
+    setWarned(unsaved !== undefined);
   };
   return (
     <dialog
       ref={dialog}
       class={`sheet ${layout ?? ''}`}
       aria-labelledby={heading}
-      onClose={onClose}
-      onCancel={keepOpen}
+      onClose={() => isRemoved.current || onClose?.()}
+      onCancel={cancel}
+      onInput={() => setWarned(false)}
+      onPointerDown={(event) => (isPressedOutside.current = event.target === dialog.current)}
       onClick={closeOutside}
     >
       <div class="sheet-body">
@@ -39,6 +68,7 @@ export function Sheet({ title, children, actions, layout, onClose }: SheetProps)
         {children}
         {layout !== 'palette' && (onClose || actions) && (
           <footer>
+            {isWarned && <small role="status">Press Escape again to discard {unsaved}.</small>}
             {onClose && (
               <button type="button" onClick={() => dialog.current?.close()}>
                 Close

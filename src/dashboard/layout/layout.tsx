@@ -2,7 +2,8 @@ import { CircleUser, LockOpen, Search, ShieldAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
-import { Toasts } from '../components/toasts.tsx';
+import { useAction } from '../actions/action.tsx';
+import { Toasts } from '../actions/toasts.tsx';
 import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt, type ConnectionStatus } from '../live/connection.ts';
 import { isReadOnly, session, signOut } from '../live/session.ts';
@@ -126,6 +127,7 @@ const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
 const schemeLabels = { system: 'System', light: 'Light', dark: 'Dark' };
 
 function UserMenu() {
+  const { run } = useAction();
   const viewer = session.state.value.data?.viewer;
   return (
     <>
@@ -149,7 +151,7 @@ function UserMenu() {
           ))}
         </fieldset>
         {!viewer?.isAnonymous && (
-          <button type="button" class="plain" onClick={() => void signOut()}>
+          <button type="button" class="plain" onClick={() => void run(signOut)}>
             Sign out
           </button>
         )}

@@ -1,18 +1,20 @@
 import { useEffect, useState } from 'preact/hooks';
+import { useAction } from '../actions/action.tsx';
+import { Feedback } from '../actions/feedback.tsx';
 import { Sheet } from '../components/sheet.tsx';
+import { hasFailed } from '../live/outcome.ts';
 import { findSignInOptions, signIn, type SignInOptions } from '../live/session.ts';
 
 /** Shows the sign-in form as an overlay, preserving page state. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
   const [token, setToken] = useState('');
-  const [failure, setFailure] = useState<string>();
+  const { failure, run } = useAction({ showsFailure: true });
   const [{ loginUrl, advice }, setOptions] = useState<SignInOptions>({});
-  useEffect(() => void findSignInOptions().then(setOptions), []);
+  // If the first request was lost, the next attempt to sign in repeats it.
+  useEffect(() => void findSignInOptions().then(setOptions), [failure]);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    const message = await signIn(token.trim());
-    setFailure(message);
-    if (message === undefined) onSignedIn();
+    if (!hasFailed(await run(() => signIn(token)))) onSignedIn();
   };
   return (
     <Sheet title="Sign in">
@@ -31,11 +33,7 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
           />
           <small id="hint">Use the token from the setup, or run “template-hub token create”.</small>
         </label>
-        {failure !== undefined && (
-          <p class="notice bad" role="alert">
-            {failure}
-          </p>
-        )}
+        <Feedback outcome={failure} />
         <button class="primary">Sign in</button>{' '}
         {loginUrl && <a href={loginUrl}>Sign in with single sign-on</a>}
       </form>

@@ -1,6 +1,8 @@
 import { parse, print } from '@0no-co/graphql.web';
 import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
+import { outcomeRules, type RuleInput } from './outcome-rules.ts';
+import { combineOutcomes, type Outcome } from './outcome.ts';
 
 /**
  * The GraphQL client. Short queries use GET, so the browser caches their responses and revalidates them with
@@ -53,30 +55,46 @@ export async function send<Data, Variables extends AnyVariables>(
   return data;
 }
 
-/** An error that the user can correct, and the path of the input field it refers to. */
-export interface FieldError {
-  readonly field: readonly string[] | null;
-  readonly message: string;
-  readonly commands?: readonly string[];
-}
-
-type WithErrors<Payload> = Payload & { readonly userErrors: readonly FieldError[] };
+/** The mutations that change nothing, although they have no `dryRun`. */
+const checks = new Set(['checkFamilySource', 'diagnoseCluster', 'planLinks']);
 
 /**
- * Sends a mutation whose root field has the alias `payload`, and returns that field with its `userErrors`, which
- * the document need not select.
+ * Sends a mutation whose root field has the alias `payload`, and returns that field together with its outcome. The
+ * document need not select errors, warnings or runs.
  *
- * @throws {RequestError} If the request fails or the response contains errors.
+ * @throws {RequestError} If the request fails or the response contains errors. The code is `OUTCOME_UNKNOWN` if the
+ * mutation may have taken effect.
  */
 export async function mutate<Payload, Input>(
   document: TadaDocumentNode<{ payload: Payload }, { input: Input }>,
   input: NoInfer<Input>,
-): Promise<WithErrors<Payload>> {
-  const withErrors: TadaDocumentNode<{ payload: WithErrors<Payload> }, { input: Input }> = parse(
-    print(document).replace(/payload:[^{]*\{/, '$& userErrors { field message commands }'),
+): Promise<Payload & Outcome> {
+  const source = print(document);
+  const [opening = '', name = ''] = /payload: (\w+)[^{]*\{/.exec(source) ?? [];
+  const rule = outcomeRules[name];
+  const fields = `userErrors { code field message commands } ${rule ? '...Outcome' : ''}`;
+  const complete: TadaDocumentNode<{ payload: Payload & Outcome }, { input: Input }> = parse(
+    `${source.replace(opening, `$& ${fields}`)} ${rule ? print(rule.fragment) : ''}`,
   );
-  return (await send(withErrors, { input })).payload;
+  const options: RuleInput = Object(input);
+  const { payload } = await send(complete, { input }).catch((error: unknown) => {
+    throw options.dryRun || checks.has(name) ? error : markUnknownOutcome(error);
+  });
+  const outcome = combineOutcomes({ userErrors: payload.userErrors, ...rule?.read(payload, options) });
+  return { ...payload, ...outcome };
 }
+
+function markUnknownOutcome(cause: unknown): unknown {
+  if (!(cause instanceof RequestError)) return cause;
+  const advice = 'the outcome is unknown. Check whether the action took effect before you try again.';
+  if (cause.code === 'SERVER_UNAVAILABLE')
+    return new RequestError('OUTCOME_UNKNOWN', `The server did not respond, so ${advice}`, { cause });
+  if (cause.code === 'INTERNAL_SERVER_ERROR')
+    return new RequestError('OUTCOME_UNKNOWN', `${cause.message}\nAfter this error, ${advice}`, { cause });
+  return cause;
+}
+
+export const unreachableMessage = 'Cannot reach the server.';
 
 /** A failed GraphQL request. */
 export class RequestError extends Error {
@@ -96,14 +114,15 @@ function toRequestError(cause: CombinedError): RequestError {
     graphQLErrors: [first],
   } = cause;
   if (!(response instanceof Response))
-    return new RequestError('SERVER_UNAVAILABLE', cause.message, { cause });
+    return new RequestError('SERVER_UNAVAILABLE', unreachableMessage, { cause });
   const { status, statusText } = response;
   const message = first?.message ?? `${status} ${statusText}`;
   if (status === 401) return new RequestError('SIGNED_OUT', message, { cause });
   // Without a GraphQL error or a 4xx status, the response was truncated or came from a proxy.
-  const fallback = first || (status >= 400 && status < 500) ? 'UNKNOWN' : 'SERVER_UNAVAILABLE';
+  if (!first && (status < 400 || status >= 500))
+    return new RequestError('SERVER_UNAVAILABLE', unreachableMessage, { cause });
   const code = first?.extensions['code'];
-  return new RequestError(typeof code === 'string' ? code : fallback, message, { cause });
+  return new RequestError(typeof code === 'string' ? code : 'UNKNOWN', message, { cause });
 }
 
 export interface ConnectionPage<Row> {

@@ -50,6 +50,7 @@ export const runFields = graphql(`
     startedAt
     finishedAt
     cancelRequestedAt
+    retryRunId
     estimatedEndAt
     percent
     bytesDone

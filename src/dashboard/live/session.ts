@@ -1,7 +1,9 @@
 import { computed } from '@preact/signals';
-import { readRefusal, send } from './client.ts';
+import { readRefusal, send, unreachableMessage } from './client.ts';
 import { isSignedOut } from './connection.ts';
+import { clearDrafts } from './drafts.ts';
 import { graphql, type ResultOf } from './graphql.ts';
+import { fail, succeeded, type Outcome } from './outcome.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
 import { withBasePath } from './urls.ts';
 
@@ -79,16 +81,30 @@ export const curlCommand = computed(() =>
 
 export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true && !isTeacher.value);
 
-/** Exchanges a token for a browser session. Returns an error message, or undefined on success. */
-export async function signIn(token: string): Promise<string | undefined> {
-  const response = await fetch(withBasePath('/auth/session'), {
-    method: 'POST',
-    headers: { authorization: `Bearer ${token}` },
-  });
-  if (!response.ok) return (await readRefusal(response)) ?? response.statusText;
+/** Returns undefined if there is no response, or only a proxy's. */
+async function requestAuth(path: string, options?: RequestInit): Promise<Response | undefined> {
+  const response = await fetch(withBasePath(path), options).catch(() => undefined);
+  return response?.status === 502 || response?.status === 504 ? undefined : response;
+}
+
+/** Exchanges a token for a browser session. Ignores the quotes and invisible characters that chats and mail add. */
+export async function signIn(pasted: string): Promise<Outcome> {
+  const token = pasted.replaceAll(/[\s\p{Cf}“”„‘’«»]/gu, '');
+  if (!/^[!-ÿ]+$/.test(token))
+    return fail('This text has characters that no token has. Copy the token again.');
+  const headers = { authorization: `Bearer ${token}` };
+  const response = await requestAuth('/auth/session', { method: 'POST', headers });
+  if (!response) return fail(`${unreachableMessage} Try again.`);
+  if (!response.ok) {
+    const reason = (await readRefusal(response)) ?? `Cannot sign in (HTTP ${response.status}). Try again.`;
+    // Advice about the header is meant for programs.
+    return fail(
+      reason.includes('Authorization:') ? 'Invalid token. Check that you copied all of it.' : reason,
+    );
+  }
   isSignedOut.value = false;
   refetchAll();
-  return undefined;
+  return succeeded;
 }
 
 /**
@@ -96,16 +112,22 @@ export async function signIn(token: string): Promise<string | undefined> {
  * their own token, or enables authentication by creating the first token.
  */
 export async function ensureSession(token: string): Promise<void> {
-  const { ok } = await fetch(withBasePath('/auth/session'));
-  if (!ok) await signIn(token);
+  const response = await requestAuth('/auth/session');
+  if (!response?.ok) await signIn(token);
 }
 
 /** Ends the session and redirects to the single sign-on logout URL or the home page. */
-export async function signOut(): Promise<void> {
+export async function signOut(): Promise<Outcome> {
   const headers = { accept: 'application/json' };
-  const response = await fetch(withBasePath('/auth/logout'), { method: 'POST', headers });
-  const { next }: { next?: string } = await response.json();
+  const response = await requestAuth('/auth/logout', { method: 'POST', headers });
+  if (!response?.ok) {
+    const reason = (response && (await readRefusal(response))) ?? unreachableMessage;
+    return fail(`${reason} You may still be signed in, so sign out again.`);
+  }
+  clearDrafts();
+  const { next }: { next?: string } = await response.json().catch(() => ({}));
   location.assign(next ?? withBasePath('/'));
+  return succeeded;
 }
 
 export interface SignInOptions {
@@ -116,7 +138,8 @@ export interface SignInOptions {
 }
 
 export async function findSignInOptions(): Promise<SignInOptions> {
-  const response = await fetch(withBasePath('/auth/session'));
+  const response = await requestAuth('/auth/session');
+  if (!response) return {};
   const challenge = response.headers.get('www-authenticate') ?? '';
   if (challenge.includes('authentication="off"')) return { advice: await readRefusal(response) };
   const [, path] = /authorization_uri="([^"]+)"/.exec(challenge) ?? [];

@@ -1,6 +1,7 @@
 import { aliasClashAdvice, findAliasClash } from '../../domain/alias-scope.ts';
 import { findMissingTrust } from '../../domain/trust.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
+import { plainMessages } from '../../lib/validation.ts';
 import type { Database } from '../../store/database.ts';
 import { markDiscarded } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
@@ -156,7 +157,7 @@ export function parseFamilyOffline(family: unknown): FamilySpec {
 }
 
 function parseSpec(family: unknown): FamilySpec {
-  const parsed = buildableFamilySchema.safeParse(family);
+  const parsed = buildableFamilySchema.safeParse(family, plainMessages);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
   const field = issue?.path.map(String) ?? [];

@@ -15,6 +15,7 @@ const introduction = new RegExp(`${failedTask.source}|${failedRequest.source}`);
 
 /** The starts of the remarks that Template Hub appends to an error. */
 const ownRemarks = [
+  ' The rollback could not ',
   ' (rollback also failed',
   ' (incomplete guest ',
   ' No guest in this cluster uses ',

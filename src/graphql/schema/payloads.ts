@@ -135,6 +135,8 @@ export class MutationError extends HubError {
 export interface MutationResult<Result> {
   readonly result: Result | null;
   readonly userErrors: readonly UserErrorShape[];
+  /** For the audit log: the code of a failure that the result reports. */
+  readonly failure?: string;
 }
 
 interface PayloadOptions<Result> {
@@ -191,6 +193,8 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
   readonly args: Args;
   readonly description: string;
   run(args: InputShapeFromFields<Args>, context: GraphqlContext): Promise<NoInfer<Result>>;
+  /** Returns an error code if the result reports a failure, which the audit log then records. */
+  readonly findFailure?: (result: NoInfer<Result>) => string | undefined;
   /** Returns the input path of an issue in a policy. Each issue becomes one user error. */
   readonly locateIssue?: (path: readonly string[], args: InputShapeFromFields<Args>) => readonly string[];
 }
@@ -198,13 +202,13 @@ interface MutationOptions<Args extends InputFieldMap, Result> {
 /** Adds a mutation to the schema. Errors with a `UserErrorCode` are returned in `userErrors`. */
 export function defineMutation<Args extends InputFieldMap, Result>(
   name: string,
-  { run, locateIssue, ...options }: MutationOptions<Args, Result>,
+  { run, findFailure, locateIssue, ...options }: MutationOptions<Args, Result>,
 ): void {
   builder.mutationField(name, (t) =>
     t.field<OutputRef, unknown, unknown, false, Args>({
       ...options,
       resolve: (_parent, args, context) =>
-        runMutation(() => run(args, context)).catch((error: unknown) => {
+        runMutation(() => run(args, context), findFailure).catch((error: unknown) => {
           if (!locateIssue || !(error instanceof InvalidPolicyError)) throw error;
           const userErrors = error.issues.map(({ path, message }): UserErrorShape => ({
             code: 'INVALID_INPUT',
@@ -237,9 +241,13 @@ const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
 };
 
 /** Runs a mutation and converts errors with a `UserErrorCode` to `userErrors`. Other errors are rethrown. */
-async function runMutation<Result>(work: () => Promise<Result>): Promise<MutationResult<Result>> {
+async function runMutation<Result>(
+  work: () => Promise<Result>,
+  findFailure?: (result: Result) => string | undefined,
+): Promise<MutationResult<Result>> {
   try {
-    return { result: await work(), userErrors: [] };
+    const result = await work();
+    return { result, userErrors: [], failure: findFailure?.(result) };
   } catch (error) {
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
     const { code, command, commands } = error;

@@ -20,6 +20,7 @@ import { isTeacherField } from './teacher-fields.ts';
 const payload = z.object({
   result: z.unknown(),
   userErrors: z.array(z.object({ code: z.string() })),
+  failure: z.string().optional(),
 });
 const run = z.object({ id: z.int(), trigger: z.string() });
 const withRun = z.union([
@@ -90,9 +91,9 @@ SchemaBuilder.registerPlugin(auditPlugin, AuditPlugin);
 
 function toOutcome(settled: { readonly result: unknown } | { readonly error: unknown }): AuditResult {
   if ('error' in settled) return toErrorOutcome(settled.error);
-  const { result, userErrors } = payload.parse(settled.result);
-  const [error] = userErrors;
-  if (error) return { outcome: 'FAILED', code: error.code };
+  const { result, userErrors, failure } = payload.parse(settled.result);
+  const code = userErrors[0]?.code ?? failure;
+  if (code !== undefined) return { outcome: 'FAILED', code };
   return { outcome: 'DONE', runId: withRun.safeParse(result).data };
 }
 

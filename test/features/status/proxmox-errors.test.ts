@@ -8,6 +8,11 @@ const failed = 'The clone on pve1 failed:';
 test.each([
   [`${failed} no space`, 'no space', 'pve1'],
   [`${failed} no space (rollback also failed: The removal on pve2 failed: busy)`, 'no space', 'pve1'],
+  [
+    `${failed} no space. The rollback could not confirm that guest 1 and its disks are gone: x`,
+    'no space',
+    'pve1',
+  ],
   [`${failed} a\n\u001B[31m   b\u202E`, 'a b', 'pve1'],
   ['The migration on pve1 failed: no space', 'no space', undefined],
   ['Cluster lab, PUT /nodes/pve2/qemu/100/config: 500 busy', 'busy', 'pve2'],

@@ -10,6 +10,7 @@ import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import type { ChangeRow } from '../../live/fragments.ts';
+import { succeeded } from '../../live/outcome.ts';
 import { useQuery } from '../../live/queries.ts';
 import { formatDateTime, formatDay, formatTime, pluralize } from '../../texts/format.ts';
 import { changeLabels } from '../../texts/states.ts';
@@ -83,7 +84,7 @@ function ExportButton({ filter, format }: { filter: ChangeFilter; format: Export
     const { rows, isComplete } = await collectChanges(filter);
     downloadFile(`template-changes.${format}`, exporters[format](rows));
     const message = `Only the latest ${pluralize(rows.length, 'change')} were exported. Narrow the filters to export older changes.`;
-    return isComplete ? [] : [{ message, field: null }];
+    return { ...succeeded, warnings: isComplete ? [] : [message] };
   };
   return (
     <ActionButton action={save}>

@@ -3,6 +3,7 @@ import { CheckField, SelectField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
+import { combineOutcomes, hasFailed, succeeded } from '../../live/outcome.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { classFieldTexts, parseStudents } from './class-form.ts';
 import {
@@ -94,20 +95,22 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
   const preview = useRef<{ afterRun?: string; isSent?: boolean }>({}).current;
   if (!preview.isSent) preview.afterRun = classView.runs.find(({ outcome }) => outcome !== null)?.id;
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
-    if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
+    if (kind === 'add' && !options.students.trim()) return { ...succeeded, plan: null };
     const input = {
       classId: classView.databaseId,
       dryRun,
       // The dialog itself is the confirmation. `nameToConfirm` decides when the name must also be typed.
       confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
-      idempotencyKey: dryRun ? null : idempotencyKey,
+      idempotencyKey,
     };
     preview.isSent = !dryRun;
-    const { plan, run, userErrors } = await request(action, input, options);
+    const payload = await request(action, input, options);
     if (!dryRun) preview.isSent = false;
     // The request has scanned the cluster, and may have found that other images are left to choose from.
-    if (userErrors.some(({ field }) => field?.includes('baseVmid'))) void refetch();
-    return { plan, userErrors, runNumber: run?.databaseId };
+    if (hasFailed(payload)) void refetch();
+    // The warning about the login is added once, when the VMs are created that need the password.
+    const first = { warnings: isUndeployed(classView) ? payload.plan?.warnings : [] };
+    return { ...combineOutcomes(payload, first), plan: payload.plan };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
     <CheckField
@@ -122,15 +125,15 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
   const clonesStudents = kind === 'deploy' || kind === 'add' || (kind === 'reset' && numbers.length > 0);
   const baseLabels = Object.fromEntries(imageChoices.map(({ baseVmid, name }) => [baseVmid, name]));
   return (
-    <ActionSheet<ClassPlan | null>
+    <ActionSheet<ClassPlan>
       {...classDialogTexts[kind](names, classView)}
       inputs={[options, preview.afterRun]}
       submit={submit}
-      hasWork={(plan) => plan !== null}
+      hasWork={() => true}
       nameToConfirm={(plan) =>
-        kind === 'delete' || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
+        kind === 'delete' || plan.remove.length > confirmationThreshold ? classView.name : undefined
       }
-      describe={(plan) => plan && <ClassPlanLines plan={plan} isFirstDeployment={isUndeployed(classView)} />}
+      describe={(plan) => <ClassPlanLines plan={plan} />}
       onClose={onClose}
     >
       {kind === 'add' && (
@@ -196,17 +199,9 @@ const roleLabels: Readonly<Record<ClassPlan['create'][number]['role'], string>> 
 };
 
 /** Lists the guests that a class operation would reset, create, remove or keep. */
-export function ClassPlanLines({
-  plan,
-  isFirstDeployment,
-}: {
-  plan: ClassPlan;
-  isFirstDeployment?: boolean;
-}) {
+export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
   const { rollBack } = plan;
   const keep = plan.keep.filter(({ reason }) => reason !== 'ALREADY_GONE');
-  // The login warning is shown once, just before the VMs exist that need the password.
-  const warnings = isFirstDeployment ? plan.warnings : plan.warningsWithoutLogin;
   // A reset is planned as the removal and creation of the same VM.
   const reset = plan.remove.filter(({ name }) =>
     plan.create.some((guest) => guest.role !== 'BASE' && guest.name === name),
@@ -216,11 +211,6 @@ export function ClassPlanLines({
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
   return (
     <>
-      {warnings.map((warning) => (
-        <p key={warning} class="notice warn">
-          {warning}
-        </p>
-      ))}
       {plan.create.length + remove.length + rollBack.length === 0 && (
         <p>No guests would be created or removed.</p>
       )}

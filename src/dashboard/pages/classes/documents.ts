@@ -140,7 +140,6 @@ export const classPlanFields = graphql(`
       node
     }
     warnings
-    warningsWithoutLogin: warnings(includeLogin: false)
   }
 `);
 
@@ -151,9 +150,6 @@ const classRunFields = graphql(
     fragment ClassRunFields on ClassRunPayload {
       plan {
         ...ClassPlan
-      }
-      run {
-        databaseId
       }
     }
   `,
@@ -253,9 +249,6 @@ export const registerDocument = graphql(
         }
         plan {
           ...ClassPlan
-        }
-        run {
-          databaseId
         }
       }
     }

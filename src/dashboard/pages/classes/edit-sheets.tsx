@@ -19,7 +19,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
     allowFullClones,
   });
   const bind = bindForm(form, setForm, classFieldTexts);
-  const save = async () => {
+  const save = () => {
     // Setting the access needs every VM's node to be online, which the other settings do not.
     const access = form.teacherAccess === (teacherAccess ?? '') ? null : form.teacherAccess.trim();
     const input = {
@@ -28,7 +28,7 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
       nodes: parseList(form.nodes),
       teacherAccess: access,
     };
-    return (await mutate(updateClassDocument, input)).userErrors;
+    return mutate(updateClassDocument, input);
   };
   return (
     <FormSheet title="Edit class" start="Save class" success="Class saved." action={save} onClose={onClose}>
@@ -67,14 +67,14 @@ export function EditStudentSheet({ classId, student, onClose }: EditStudentProps
   const bind = bindForm(form, setForm, studentFieldTexts);
   const ifChanged = (field: keyof typeof form) =>
     form[field] === initial[field] ? null : form[field].trim();
-  const save = async () => {
+  const save = () => {
     const input = {
       classId,
       number: student.number,
       name: ifChanged('name'),
       proxmoxUser: ifChanged('proxmoxUser'),
     };
-    return (await mutate(updateStudentDocument, input)).userErrors;
+    return mutate(updateStudentDocument, input);
   };
   return (
     <FormSheet

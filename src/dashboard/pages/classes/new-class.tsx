@@ -1,19 +1,14 @@
 import { useLocation } from 'preact-iso/router';
-import { useState } from 'preact/hooks';
-import { useAction, UserErrors } from '../../actions/action.tsx';
-import {
-  bindForm,
-  CheckField,
-  ChecksField,
-  FieldErrorsContext,
-  SelectField,
-  TextField,
-} from '../../actions/fields.tsx';
+import type { Action } from '../../actions/action.tsx';
+import { bindForm, CheckField, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
+import { PageForm } from '../../actions/page-form.tsx';
+import { useDraft } from '../../actions/use-draft.ts';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
+import { fail, hasFailed } from '../../live/outcome.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { isTeacher } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
@@ -26,7 +21,6 @@ import {
   groupSources,
   listSources,
   toClassInput,
-  type ClassForm,
   type ClassInput,
 } from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
@@ -73,8 +67,8 @@ function useSources(originals: readonly TemplateRow[], selected: string) {
 
 function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
   const { route } = useLocation();
-  const [form, setForm] = useState<ClassForm>(emptyClass);
-  const { isBusy, errors, run, clear } = useAction();
+  const draft = useDraft('new class', emptyClass);
+  const { form, change: setForm } = draft;
   const bind = bindForm(form, setForm, classFieldTexts);
   const { source, labels, namesakes } = useSources(originals, form.source);
   const cluster = useClusters()?.clusters.find(({ clusterId }) => clusterId === source?.clusterId);
@@ -87,65 +81,61 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
     load: fetchPlan,
     delay: debounceMs,
   });
-  const fieldErrors = errors.length > 0 ? errors : preview.errors;
 
-  const create = async () => {
-    if (!input) return [];
-    const payload = await mutate(createClassDocument, input);
+  const create: Action = async ({ idempotencyKey }) => {
+    if (!input) return fail('Choose a template.', 'source');
+    const payload = await mutate(createClassDocument, { ...input, idempotencyKey });
     // With a teacher VM, the page of the new class offers two ways to deploy. Otherwise, open the dialog.
     const search = form.teacherMachine ? '' : '?deploy=yes';
     if (payload.class) route(withBasePath(`/classes/${payload.class.databaseId}${search}`));
-    return payload.userErrors;
+    return payload;
   };
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault();
-    void run(create);
-  };
-  return (
-    <form class="beside" onInput={clear} onSubmit={submit}>
-      <FieldErrorsContext.Provider value={fieldErrors}>
-        <div class="card">
-          <TextField {...bind('name')} isRequired />
-          <div class="columns">
-            <SelectField
-              {...bind('source')}
-              value={source?.id ?? ''}
-              change={(id) => setForm({ ...form, source: id, nodes: [] })}
-              labels={Object.fromEntries(labels)}
-            />
-            <TextField {...bind('teacher')} />
-          </div>
-          <TextField {...bind('teacherAccess')} />
-          <RosterField value={form} change={(roster) => setForm({ ...form, ...roster })} />
-          <CheckField {...bind('teacherMachine')} />
-          <CheckField {...bind('start')} />
-          <CheckField {...bind('dhcp')} />
-          <details>
-            <summary>Advanced options</summary>
-            <NamesakeField {...bind('source')} value={source?.id ?? ''} options={namesakes} />
-            <TextField {...bind('description')} />
-            <ChecksField {...bind('nodes')} labels={Object.fromEntries(nodes)} />
-            <CheckField {...bind('allowFullClones')} />
-            <div class="columns">
-              <TextField {...bind('namePattern')} />
-              <TextField {...bind('storage')} {...placeHint} />
-              <TextField {...bind('pool')} {...placeHint} />
-              <TextField {...bind('tags')} />
-              <TextField {...bind('snapshot')} />
-              {!isTeacher.value && <TextField {...bind('vmids.first')} inputMode="numeric" />}
-              {!isTeacher.value && <TextField {...bind('vmids.last')} inputMode="numeric" />}
-            </div>
-          </details>
+  const fields = (
+    <div class="card">
+      <TextField {...bind('name')} isRequired />
+      <div class="columns">
+        <SelectField
+          {...bind('source')}
+          value={source?.id ?? ''}
+          change={(id) => setForm({ ...form, source: id, nodes: [] })}
+          labels={Object.fromEntries(labels)}
+        />
+        <TextField {...bind('teacher')} />
+      </div>
+      <TextField {...bind('teacherAccess')} />
+      <RosterField value={form} change={(roster) => setForm({ ...form, ...roster })} />
+      <CheckField {...bind('teacherMachine')} />
+      <CheckField {...bind('start')} />
+      <CheckField {...bind('dhcp')} />
+      <details>
+        <summary>Advanced options</summary>
+        <NamesakeField {...bind('source')} value={source?.id ?? ''} options={namesakes} />
+        <TextField {...bind('description')} />
+        <ChecksField {...bind('nodes')} labels={Object.fromEntries(nodes)} />
+        <CheckField {...bind('allowFullClones')} />
+        <div class="columns">
+          <TextField {...bind('namePattern')} />
+          <TextField {...bind('storage')} {...placeHint} />
+          <TextField {...bind('pool')} {...placeHint} />
+          <TextField {...bind('tags')} />
+          <TextField {...bind('snapshot')} />
+          {!isTeacher.value && <TextField {...bind('vmids.first')} inputMode="numeric" />}
+          {!isTeacher.value && <TextField {...bind('vmids.last')} inputMode="numeric" />}
         </div>
-        <aside class="card">
-          <ClassPreview {...preview} />
-          <UserErrors errors={fieldErrors} />
-          <button class="primary" disabled={isBusy || !source}>
-            Create class
-          </button>
-        </aside>
-      </FieldErrorsContext.Provider>
-    </form>
+      </details>
+    </div>
+  );
+  return (
+    <PageForm
+      fields={fields}
+      draft={draft}
+      preview={preview}
+      start="Create class"
+      isIncomplete={!source}
+      action={create}
+    >
+      <ClassPreview preview={preview} />
+    </PageForm>
   );
 }
 
@@ -171,20 +161,19 @@ function NamesakeField({
   );
 }
 
-function ClassPreview({ plan, errors, isLoading }: Preview<ClassPlan>) {
+function ClassPreview({ preview }: { preview: Preview<ClassPlan> }) {
   return (
-    <section aria-live="polite">
-      <h2>Preview</h2>
-      {isLoading && <p class="loading">Loading preview…</p>}
-      {plan && <ClassPlanLines plan={plan} />}
-      {!plan && errors.length === 0 && <p>Enter the list of students to see which VMs will be created.</p>}
+    <>
+      {preview.plan && <ClassPlanLines plan={preview.plan} />}
+      {!preview.plan && !hasFailed(preview) && (
+        <p>Enter the list of students to see which VMs will be created.</p>
+      )}
       <p>No VMs are created in Proxmox until you deploy the class.</p>
-    </section>
+    </>
   );
 }
 
-async function fetchPlan(baseInput: ClassInput) {
+function fetchPlan(baseInput: ClassInput) {
   const input = { ...baseInput, name: baseInput.name || 'New class', dryRun: true };
-  const { plan, userErrors } = await mutate(createClassDocument, input);
-  return { plan, errors: userErrors };
+  return mutate(createClassDocument, input);
 }

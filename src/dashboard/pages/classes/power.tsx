@@ -1,11 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { FieldError } from '../../actions/action.tsx';
 import { Checkbox } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
-import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { isSignedOut } from '../../live/connection.ts';
+import { combineOutcomes, fail, type Outcome } from '../../live/outcome.ts';
 import { useQuery } from '../../live/queries.ts';
 import { pluralize } from '../../texts/format.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
@@ -43,28 +42,25 @@ export function usePower(
   const setPower = async (
     action: keyof typeof successMessages,
     machines: readonly Machine[],
-  ): Promise<FieldError[]> => {
+  ): Promise<Outcome> => {
     const numbers = machines.filter(isStudent).map(({ number }) => number);
     const teacher = machines.some(({ role }) => role === 'TEACHER');
     const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
-    const { results, userErrors } = await mutate(powerDocument, input);
+    const payload = await mutate(powerDocument, input);
+    const { results } = payload;
     void refetch();
     const failed = results.filter(({ outcome }) => outcome === 'FAILED');
-    const errors = [
-      ...userErrors,
-      ...[...Map.groupBy(failed, ({ message }) => message)].map(([message, group]) => ({
-        field: null,
-        message: `${group.map(({ machine }) => nameAssignee(machine)).join(', ')}: ${message ?? 'The Proxmox task failed.'}`,
-      })),
-    ];
+    const failures = [...Map.groupBy(failed, ({ message }) => message)].map(([message, group]) =>
+      fail(
+        `${group.map(({ machine }) => nameAssignee(machine)).join(', ')}: ${message ?? 'The Proxmox task failed.'}`,
+      ),
+    );
     const pending = results.filter(({ outcome }) => outcome === 'PENDING').length;
-    if (errors.length === 0)
-      showToast(
-        pending > 0
-          ? `The action is still in progress for ${pluralize(pending, 'VM')}.`
-          : successMessages[action](results.length),
-      );
-    return errors;
+    const message =
+      pending > 0
+        ? `The action is still in progress for ${pluralize(pending, 'VM')}.`
+        : successMessages[action](results.length);
+    return combineOutcomes(payload, ...failures, { message });
   };
   return { statuses: new Map(data?.class?.machines.map((status) => [status.id, status])), error, setPower };
 }

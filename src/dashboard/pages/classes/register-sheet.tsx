@@ -5,6 +5,7 @@ import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import type { ResultOf } from '../../live/graphql.ts';
+import { succeeded } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 import { registerDocument, type ClassView } from './documents.ts';
 
@@ -25,7 +26,7 @@ export function RegisterBaseSheet({ classView, onClose }: { classView: ClassView
   });
   const bind = bindForm(form, setForm, fieldTexts);
   const submit = async ({ dryRun }: ActionRequest) => {
-    if (!form.vmid.trim()) return { plan: null, userErrors: [] };
+    if (!form.vmid.trim()) return { ...succeeded, plan: null };
     const payload = await mutate(registerDocument, {
       classId: classView.databaseId,
       vmid: parseInteger(form.vmid),
@@ -33,19 +34,17 @@ export function RegisterBaseSheet({ classView, onClose }: { classView: ClassView
       replicate: form.replicate,
       dryRun,
     });
-    // The registration stands even if some copies must wait. The preview has said so, and the page shows each node.
-    const userErrors = !dryRun && payload.registration ? [] : payload.userErrors;
-    return { plan: payload, userErrors, runNumber: payload.run?.databaseId };
+    return { ...payload, plan: payload };
   };
   return (
-    <ActionSheet<Preview | null>
+    <ActionSheet<Preview>
       title="Register base template"
       start="Register"
       success="Base template registered."
       inputs={[form]}
       submit={submit}
-      hasWork={(preview) => Boolean(preview?.registration)}
-      describe={(preview) => preview && <RegistrationLines preview={preview} />}
+      hasWork={(preview) => preview.registration !== null}
+      describe={(preview) => <RegistrationLines preview={preview} />}
       onClose={onClose}
     >
       <TextField {...bind('vmid')} inputMode="numeric" isRequired />
@@ -57,14 +56,9 @@ export function RegisterBaseSheet({ classView, onClose }: { classView: ClassView
 
 function RegistrationLines({ preview: { registration, plan } }: { preview: Preview }) {
   if (!registration) return null;
-  const { create = [], remove = [], warnings = [] } = plan ?? {};
+  const { create = [], remove = [] } = plan ?? {};
   return (
     <>
-      {warnings.map((warning) => (
-        <p key={warning} class="notice warn">
-          {warning}
-        </p>
-      ))}
       <p>{formatGuest(registration)} would be registered. Existing student VMs keep their contents.</p>
       {create.length > 0 && <p>It would be copied to {create.map(({ node }) => node).join(', ')}.</p>}
       {remove.length > 0 && (

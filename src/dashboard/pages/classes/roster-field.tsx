@@ -2,11 +2,14 @@ import { Upload } from 'lucide-preact';
 import { useId, useRef, useState } from 'preact/hooks';
 import { readRosterFile } from '../../../domain/roster-file/read.ts';
 import { describeError } from '../../../lib/hub-error.ts';
-import { CheckField, ChecksField, FieldMessages, SelectField, TextField } from '../../actions/fields.tsx';
+import { Feedback } from '../../actions/feedback.tsx';
+import { CheckField, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
+import { FieldMessages } from '../../actions/form-errors.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type VariablesOf } from '../../live/graphql.ts';
+import { fail, succeeded, type Outcome } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 import { classFieldTexts, parseStudents, type ClassForm } from './class-form.ts';
 
@@ -41,8 +44,7 @@ export function RosterField({ value, change }: RosterProps) {
   const latest = useRef(change);
   latest.current = change;
   const [isImported, setImported] = useState(false);
-  const [fileWarnings, setFileWarnings] = useState<readonly string[]>([]);
-  const [fileError, setFileError] = useState<string>();
+  const [fileOutcome, setFileOutcome] = useState<Outcome>(succeeded);
   const [label, hint] = classFieldTexts.students;
   const load = async (input: HTMLInputElement) => {
     const file = input.files?.[0];
@@ -50,11 +52,10 @@ export function RosterField({ value, change }: RosterProps) {
     try {
       const { text, warnings } = await readRosterFile(file);
       setImported(true);
-      setFileWarnings(warnings);
-      setFileError(undefined);
+      setFileOutcome({ ...succeeded, warnings });
       latest.current({ students: text, rosterOptions: {} });
     } catch (error) {
-      setFileError(`Cannot import ${file.name}. ${describeError(error)}`);
+      setFileOutcome(fail(`Cannot import ${file.name}. ${describeError(error)}`));
     }
     // Allow the same file to be chosen again after it has been corrected.
     input.value = '';
@@ -73,7 +74,7 @@ export function RosterField({ value, change }: RosterProps) {
           value={value.students}
           onInput={({ currentTarget }) => change({ ...value, students: currentTarget.value })}
         />
-        <FieldMessages id={`${id}-more`} name="roster" hint={hint} />
+        <FieldMessages id={`${id}-more`} name="roster" label={label} hint={hint} />
         <button type="button" onClick={() => picker.current?.click()}>
           <Upload /> Import CSV or Excel
         </button>
@@ -85,24 +86,15 @@ export function RosterField({ value, change }: RosterProps) {
           onChange={({ currentTarget }) => void load(currentTarget)}
         />
       </div>
-      {fileError && (
-        <p class="notice bad" role="alert">
-          {fileError}
-        </p>
-      )}
-      {value.students !== '' &&
-        fileWarnings.map((warning) => (
-          <p key={warning} class="notice warn" role="status">
-            {warning}
-          </p>
-        ))}
+      <Feedback outcome={value.students === '' ? { ...fileOutcome, warnings: [] } : fileOutcome} />
       <RosterPreview value={value} change={change} isImported={isImported} />
     </>
   );
 }
 
 async function fetchPreview(variables: VariablesOf<typeof previewQuery>) {
-  return { plan: (await send(previewQuery, variables)).rosterPreview, errors: [] };
+  const plan = (await send(previewQuery, variables)).rosterPreview;
+  return { ...succeeded, warnings: plan.warnings, plan };
 }
 
 /** Shows how the server reads the roster, and lets the user choose other columns and a realm. */
@@ -112,12 +104,14 @@ function RosterPreview({
   isImported,
 }: RosterProps & { isImported: boolean }) {
   const { roster } = parseStudents(students);
-  const { plan } = usePreview(roster ? { roster, rosterOptions } : undefined, {
+  // The form's own preview reports a failed request.
+  const preview = usePreview(roster ? { roster, rosterOptions } : undefined, {
     load: fetchPreview,
     delay: 300,
   });
   const choose = (choice: RosterValue['rosterOptions']) =>
     change({ students, rosterOptions: { ...rosterOptions, ...choice } });
+  const { plan } = preview;
   if (!plan) return null;
   // A chosen column can disappear when the text is edited.
   if (plan.columns.length === 0)
@@ -174,11 +168,7 @@ function RosterPreview({
           change={(dropDomain) => choose({ dropDomain })}
         />
       </details>
-      {plan.warnings.map((warning) => (
-        <p key={warning} class="notice warn">
-          {warning}
-        </p>
-      ))}
+      <Feedback outcome={preview} />
       {!needsNames && <p>{pluralize(plan.students.length, 'student')}:</p>}
       <Lines
         items={plan.students.map(({ name, proxmoxUser }) => `${name} (${proxmoxUser ?? 'no Proxmox user'})`)}

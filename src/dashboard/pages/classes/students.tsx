@@ -1,12 +1,13 @@
 import { Download, Monitor, Play, Power, RotateCcw, Users } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { nameVmState } from '../../../domain/state-names.ts';
-import { useAction, UserErrors } from '../../actions/action.tsx';
+import { useAction } from '../../actions/action.tsx';
 import { downloadFile } from '../../actions/download.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
+import { fail, succeeded } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 import type { ClassAction } from './class-sheet.tsx';
 import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
@@ -39,7 +40,7 @@ interface StudentsProps {
 /** Lists the VMs of a class, with actions for one VM, the selected VMs or all VMs. */
 export function Students({ classView, canManage, open, refetch }: StudentsProps) {
   const { statuses, error, setPower } = usePower(classView, refetch);
-  const { isBusy, errors, run } = useAction();
+  const { isBusy, run } = useAction();
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const [stopping, shutDown] = useState<readonly Machine[]>();
   const failed = new Set(classView.failures.flatMap(({ guests }) => guests));
@@ -70,13 +71,12 @@ export function Students({ classView, canManage, open, refetch }: StudentsProps)
     <div class="class-students">
       {error && <p class="notice warn">Cannot update the power states and IP addresses: {error.message}</p>}
       <Notices rows={rows} revision={classView.revision} />
-      <UserErrors errors={errors} />
       <DataTable
         label="Students"
         rows={rows}
         columns={
           classView.revision > 0
-            ? [...columns.toSpliced(2, 0, revisionColumn), actions]
+            ? [...columns.toSpliced(3, 0, revisionColumn), actions]
             : [...columns, actions]
         }
         getKey={({ id }) => id}
@@ -143,6 +143,8 @@ const columns: readonly Column<Row>[] = [
       </>
     ),
   },
+  // The server's messages name a student by this number.
+  { name: 'No.', value: ({ number }) => number, isNumeric: true },
   {
     name: 'Status',
     value: (row) => nameVmState(findVmState(row)),
@@ -266,7 +268,7 @@ function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
 
 async function exportCsv({ databaseId, name }: ClassView) {
   const { class: found } = await send(csvDocument, { id: String(databaseId) });
-  if (!found) return [{ field: null, message: 'Class not found' }];
+  if (!found) return fail('Class not found');
   downloadFile(`${name}.csv`, found.csv);
-  return [];
+  return succeeded;
 }

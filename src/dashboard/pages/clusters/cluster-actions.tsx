@@ -26,9 +26,9 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   const hasWork = originals?.rows.some((row) => row.clusterId === cluster.clusterId && isReadyToCopy(row));
   const input = { clusterId: cluster.clusterId };
   const run = async (document: TadaDocumentNode<{ payload: unknown }, { input: typeof input }>) => {
-    const { userErrors } = await mutate(document, input);
+    const outcome = await mutate(document, input);
     await onDone();
-    return userErrors;
+    return outcome;
   };
   return (
     <>

@@ -16,9 +16,10 @@ const levelClasses = { OK: '', WARNING: 'warn', FAILURE: 'bad' };
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
   const diagnose = async () => {
+    setFindings(undefined);
     const payload = await mutate(diagnoseDocument, { clusterId });
-    if (payload.userErrors.length === 0) setFindings(payload.findings);
-    return payload.userErrors;
+    setFindings(payload.findings);
+    return payload;
   };
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
   const good = findings?.filter(({ level }) => level === 'OK') ?? [];

@@ -35,7 +35,7 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
   const approve = async (vmids: number[]) => {
     const payload = await mutate(approveDocument, { clusterId, vmids, confirm: clusterId });
     await refetch();
-    return payload.userErrors;
+    return payload;
   };
   return (
     <Card title="Pending removals">
@@ -51,6 +51,7 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
         <FormSheet
           title="Approve removals"
           start="Approve deletion"
+          success="Removals approved."
           warning="Later replication runs will permanently delete these templates."
           action={() => approve(reviewed.map(({ vmid }) => vmid))}
           onClose={() => setReviewed(undefined)}

@@ -9,7 +9,6 @@ import { Sheet } from '../../components/sheet.tsx';
 import { Advice, ErrorNotice } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
-import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -77,23 +76,20 @@ export function RunLink({ runId }: Pick<Build, 'runId'>) {
 export function BuildButtons({ family, source: { lastRun } }: { family: string; source: Source }) {
   const isDisabled = lastRun !== null && lastRun.status !== 'FINISHED';
   const [isConfirming, setConfirming] = useState(false);
-  const build = async (force: boolean) => {
-    const { run, userErrors } = await mutate(buildDocument, { family, force });
-    if (run) showToast(force ? 'Rebuild requested.' : 'Check requested.', run.databaseId);
-    return userErrors;
-  };
+  const build = (force: boolean) => mutate(buildDocument, { family, force });
   return (
     <>
       <button type="button" disabled={isDisabled} onClick={() => setConfirming(true)}>
         Rebuild
       </button>
-      <ActionButton action={() => build(false)} isDisabled={isDisabled}>
+      <ActionButton action={() => build(false)} success="Check requested." isDisabled={isDisabled}>
         Check for a new image
       </ActionButton>
       {isConfirming && (
         <FormSheet
           title={`Rebuild ${family}`}
           start="Rebuild"
+          success="Rebuild requested."
           action={() => build(true)}
           onClose={() => setConfirming(false)}
         >

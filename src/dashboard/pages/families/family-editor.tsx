@@ -1,10 +1,11 @@
-import { useState } from 'preact/hooks';
-import { useAction, UserErrors } from '../../actions/action.tsx';
-import { bindForm, CheckField, FieldErrorsContext, SelectField, TextField } from '../../actions/fields.tsx';
+import { attempt } from '../../actions/attempt.ts';
+import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
+import { PageForm } from '../../actions/page-form.tsx';
+import { useDraft } from '../../actions/use-draft.ts';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { Card } from '../../components/page.tsx';
-import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
+import { combineOutcomes, fail, hasFailed, succeeded, toWarnings } from '../../live/outcome.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -18,7 +19,7 @@ import {
   withOrigin,
   type RulesForm,
 } from './family-form.ts';
-import { SourceFields, SourcePreview } from './source-editor.tsx';
+import { SourceFields, SourcePreview, useOnlyCluster } from './source-editor.tsx';
 
 /** Returns whether the user may edit families, which requires administrator access to all clusters. */
 export function canEditFamilies(): boolean {
@@ -32,21 +33,26 @@ interface FamilyEditorProps {
   readonly origin?: RulesForm['origin'];
   /** Names that a new family must not use, because saving would replace that family. */
   readonly takenNames?: readonly string[];
-  onSaved(name: string): void;
+  onSaved(name: string): void | Promise<void>;
 }
 
 /** Renders the form for a family's rules, with a preview of the matching templates or of the cloud image. */
 export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: FamilyEditorProps) {
-  const [form, setForm] = useState(() => (origin ? withOrigin(toRulesForm(), origin) : toRulesForm(stored)));
-  const { isBusy, errors, run, clear } = useAction();
+  const onlyCluster = useOnlyCluster() ?? '';
+  const blank = { ...withOrigin(toRulesForm(), origin ?? 'templates'), 'source.cluster': onlyCluster };
+  const draft = useDraft(
+    stored ? `family ${stored.name}` : `new family from ${origin}`,
+    stored ? toRulesForm(stored) : blank,
+  );
+  const { form } = draft;
   const name = form.name.trim();
   const request = async (definition: Definition, dryRun: boolean) => {
     if (takenNames.includes(name)) {
       const message = `A family named ${name} already exists. Choose another name or edit that family.`;
-      return { plan: null, errors: [{ field: ['name'], message }] };
+      return { ...fail(message, 'name'), plan: null };
     }
-    const { members, userErrors } = await mutate(saveDocument, { definition, dryRun });
-    return { plan: members, errors: userErrors };
+    const payload = await mutate(saveDocument, { definition, dryRun });
+    return { ...payload, plan: payload.members };
   };
   const isBuilt = form.origin === 'image';
   const definition = toDefinition(form, stored);
@@ -55,42 +61,36 @@ export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: Famil
     load: (input) => request(input, true),
     delay: 600,
   });
-  const fieldErrors = errors.length > 0 ? errors : preview.errors;
   const needsBuild =
     JSON.stringify(definition.source) !== JSON.stringify(toDefinition(toRulesForm(stored), stored).source);
   const save = async () => {
     const saved = await request(definition, false);
-    if (saved.errors.length > 0) return saved.errors;
-    // If this request is refused, the server's next check still finds the change.
-    const build = needsBuild ? (await mutate(buildDocument, { family: name })).run : null;
-    showToast(`Family ${name} saved.${build ? ' Build requested.' : ''}`, build?.databaseId);
-    return [];
-  };
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    if (await run(save)) onSaved(name);
+    if (hasFailed(saved)) return saved;
+    const build = needsBuild ? await attempt(() => mutate(buildDocument, { family: name })) : succeeded;
+    await onSaved(name);
+    const message = `Family ${name} saved.${build.runNumbers?.length ? ' Build requested.' : ''}`;
+    return combineOutcomes(saved, toWarnings(build, 'The build may have to wait for the next check.'), {
+      message,
+    });
   };
   return (
-    <form class="beside" onInput={clear} onSubmit={(event) => void submit(event)}>
-      <FieldErrorsContext.Provider value={fieldErrors}>
-        <RuleFields form={form} change={setForm} isNew={stored === undefined} />
-      </FieldErrorsContext.Provider>
-      <aside class="card">
-        <h2>Preview</h2>
-        {isBuilt ? (
-          <SourcePreview input={isComplete ? { definition } : undefined} />
-        ) : (
-          <MemberPreview preview={preview} />
-        )}
-        {stored && needsBuild && (
-          <p>Saving builds a new version, unless the newest image was revoked. Existing VMs do not change.</p>
-        )}
-        <UserErrors errors={fieldErrors} />
-        <button class="primary" disabled={isBusy || (isBuilt && !isComplete)}>
-          {stored === undefined ? 'Create family' : 'Save family'}
-        </button>
-      </aside>
-    </form>
+    <PageForm
+      fields={<RuleFields form={form} change={draft.change} isNew={stored === undefined} />}
+      draft={draft}
+      preview={preview}
+      start={stored === undefined ? 'Create family' : 'Save family'}
+      isIncomplete={isBuilt && !isComplete}
+      action={save}
+    >
+      {isBuilt ? (
+        <SourcePreview input={isComplete ? { definition } : undefined} />
+      ) : (
+        <MemberPreview preview={preview} />
+      )}
+      {stored && needsBuild && (
+        <p>Saving builds a new version, unless the newest image was revoked. Existing VMs do not change.</p>
+      )}
+    </PageForm>
   );
 }
 

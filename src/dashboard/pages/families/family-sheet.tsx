@@ -1,9 +1,11 @@
 import { useState } from 'preact/hooks';
-import { UserErrors } from '../../actions/action.tsx';
+import { attempt } from '../../actions/attempt.ts';
+import { PreviewFeedback } from '../../actions/feedback.tsx';
 import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { mutate } from '../../live/client.ts';
+import { combineOutcomes, hasFailed, succeeded, toWarnings, type Outcome } from '../../live/outcome.ts';
 import {
   promoteDocument,
   removeChannelDocument,
@@ -88,7 +90,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   });
   const bind = bindForm(form, setForm, fieldTexts);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const { rollsBackLatest, revoked, pinned, target, fallback, moves, errors, latestName } = useRollbacks(
+  const { rollsBackLatest, revoked, pinned, target, fallback, moves, preview, latestName } = useRollbacks(
     family,
     { kind, subject },
   );
@@ -100,16 +102,14 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   const submit = async () => {
     const reason = form.reason.trim() || (rollsBackLatest ? `Rolled back to ${target}` : '');
     const baseInput = { family: family.name, reason };
-    const rollbacks = form.rollBack ? moves : [];
-    for (const step of [
-      // `latest` may have moved, so the version that the dialog names is revoked.
-      revoked ? { kind: 'revoke' as const, subject: revoked } : { kind, subject },
-      ...rollbacks.map((move) => ({ kind: 'rollback' as const, subject: move.channel })),
-    ]) {
-      const { userErrors } = await request(step, form, baseInput);
-      if (userErrors.length > 0) return userErrors;
-    }
-    return [];
+    // `latest` may have moved, so the version that the dialog names is revoked.
+    const outcome = await request(
+      revoked ? { kind: 'revoke', subject: revoked } : { kind, subject },
+      form,
+      baseInput,
+    );
+    if (hasFailed(outcome) || !form.rollBack) return outcome;
+    return combineOutcomes(outcome, ...(await rollBackRevoked(moves, form, baseInput)));
   };
   return (
     <FormSheet
@@ -147,7 +147,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {createsChannel && (
         <p class="notice warn">The channel “{channel}” does not exist yet and will be created.</p>
       )}
-      <UserErrors errors={errors} />
+      <PreviewFeedback preview={preview} />
       {moves.length > 0 && (
         <CheckField
           {...bind('rollBack')}
@@ -203,19 +203,38 @@ function useRollbacks(family: Family, { kind, subject }: FamilyAction) {
   // `latest` leaves a revoked version by itself.
   const others = pinned.flatMap((name) => findTarget(name) ?? []);
   const moves = others.filter(({ version }) => version);
-  const refusals = [...(kind === 'rollback' ? [findTarget(subject)] : []), ...others].flatMap(
-    (move) => move?.errors ?? [],
+  const shown = [...(kind === 'rollback' ? [findTarget(subject)] : []), ...others].flatMap(
+    (move) => move?.outcome ?? [],
   );
   const latestName = latest?.alias ? `The name ${latest.alias}` : `${family.name}@latest`;
-  const errors = [...rollback.errors, ...refusals];
-  return { rollsBackLatest, revoked, pinned, target, fallback, moves, errors, latestName };
+  const preview = { ...rollback, ...combineOutcomes(rollback, ...shown) };
+  return { rollsBackLatest, revoked, pinned, target, fallback, moves, preview, latestName };
+}
+
+interface BaseInput {
+  readonly family: string;
+  readonly reason: string;
+}
+
+/** Moves channels off a revoked version. The revocation stands even if a channel cannot move. */
+async function rollBackRevoked(
+  moves: readonly { channel: string }[],
+  form: FamilyForm,
+  baseInput: BaseInput,
+) {
+  const outcomes: Outcome[] = [];
+  for (const { channel } of moves) {
+    const outcome = await attempt(() => request({ kind: 'rollback', subject: channel }, form, baseInput));
+    outcomes.push(toWarnings(outcome, `The channel ${channel} may still point to the revoked version.`));
+  }
+  return outcomes;
 }
 
 function request(
   { kind, subject }: FamilyAction,
   { channel, force }: FamilyForm,
-  baseInput: { readonly family: string; readonly reason: string },
-) {
+  baseInput: BaseInput,
+): Promise<Outcome> {
   if (kind === 'revoke') return mutate(revokeDocument, { ...baseInput, version: subject });
   if (kind === 'unrevoke') return mutate(unrevokeDocument, { family: baseInput.family, version: subject });
   if (kind === 'removeChannel') return mutate(removeChannelDocument, { ...baseInput, channel: subject });
@@ -227,9 +246,9 @@ function request(
 async function previewRollbacks({ family, channels }: { family: string; channels: readonly string[] }) {
   const plan = await Promise.all(
     channels.map(async (channel) => {
-      const { moved, userErrors } = await mutate(rollbackDocument, { family, channel, dryRun: true });
-      return { channel, from: moved?.fromVersion, version: moved?.toVersion, errors: userErrors };
+      const outcome = await mutate(rollbackDocument, { family, channel, dryRun: true });
+      return { channel, from: outcome.moved?.fromVersion, version: outcome.moved?.toVersion, outcome };
     }),
   );
-  return { plan, errors: [] };
+  return { ...succeeded, plan };
 }

@@ -9,6 +9,7 @@ import { Card, PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
+import { hasFailed } from '../../live/outcome.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
@@ -68,10 +69,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
     return (
       <>
         <PageHeader title="Edit family" breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
-        <FamilyEditor
-          stored={definition}
-          onSaved={() => void refetch().then(() => change({ view: undefined }))}
-        />
+        <FamilyEditor stored={definition} onSaved={() => refetch().then(() => change({ view: undefined }))} />
       </>
     );
   const actions = canEdit && (
@@ -125,9 +123,9 @@ function DeleteFamily({ family: { name, channels, builds } }: { family: Family }
   const [deleteTemplates, setDeleteTemplates] = useState(false);
   const [isOpen, setOpen] = useState(false);
   const remove = async () => {
-    const { userErrors } = await mutate(deleteFamilyDocument, { name, deleteTemplates });
-    if (userErrors.length === 0) route(withBasePath('/families'));
-    return userErrors;
+    const outcome = await mutate(deleteFamilyDocument, { name, deleteTemplates });
+    if (!hasFailed(outcome)) route(withBasePath('/families'));
+    return outcome;
   };
   return (
     <>

@@ -1,6 +1,6 @@
 /** The parts of the family editor for a family that is built from a cloud image. */
-import { useLayoutEffect, useState } from 'preact/hooks';
-import { UserErrors } from '../../actions/action.tsx';
+import { useState } from 'preact/hooks';
+import { Feedback } from '../../actions/feedback.tsx';
 import { bindForm, CheckField, SelectField, TextField } from '../../actions/fields.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { Commands, ErrorNotice } from '../../components/snippet.tsx';
@@ -17,6 +17,12 @@ interface SourceFieldsProps {
   change(form: RulesForm): void;
 }
 
+/** Returns the ID of the cluster that builds, if there is no other to choose. */
+export function useOnlyCluster(): string | undefined {
+  const clusters = useClusters()?.clusters.filter(({ configured }) => configured) ?? [];
+  return clusters.length === 1 ? clusters[0]?.clusterId : undefined;
+}
+
 export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const { 'source.image': image, 'source.cluster': cluster } = form;
@@ -24,10 +30,7 @@ export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
   const clusters = (useClusters()?.clusters ?? []).filter(
     ({ clusterId, configured }) => configured || clusterId === cluster,
   );
-  const onlyCluster = clusters.length === 1 ? clusters[0]?.clusterId : undefined;
-  useLayoutEffect(() => {
-    if (cluster === '' && onlyCluster) change({ ...form, 'source.cluster': onlyCluster });
-  }, [form, onlyCluster]);
+  const onlyCluster = useOnlyCluster();
   const hasPreset = isNew || image !== '';
   // The name of a new family follows the distribution until the user enters another name.
   const changeImage = (next: string) =>
@@ -114,13 +117,14 @@ function toLabels(value: string, options: readonly (readonly [string, string])[]
 export function SourcePreview({ input }: { input?: { family?: string; definition?: Definition } }) {
   const [request, setRequest] = useState<{ input: NonNullable<typeof input>; attempt: number }>();
   const isCurrent = JSON.stringify(request?.input) === JSON.stringify(input);
-  const { plan, errors, isLoading } = usePreview(isCurrent ? request : undefined, {
+  const preview = usePreview(isCurrent ? request : undefined, {
     load: async (current) => {
-      const { check, userErrors } = await mutate(checkSourceDocument, current.input);
-      return { plan: check, errors: userErrors };
+      const payload = await mutate(checkSourceDocument, current.input);
+      return { ...payload, plan: payload.check };
     },
     delay: 0,
   });
+  const { plan, isLoading } = preview;
   return (
     <div class="source-preview">
       <div aria-live="polite" aria-busy={isLoading}>
@@ -136,7 +140,7 @@ export function SourcePreview({ input }: { input?: { family?: string; definition
           </p>
         )}
       </div>
-      <UserErrors errors={errors} />
+      <Feedback outcome={preview} />
       <button
         type="button"
         disabled={input === undefined}

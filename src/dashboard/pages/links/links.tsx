@@ -1,7 +1,8 @@
 import { ArrowLeftRight } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { isHeldUp } from '../../../domain/plan-line.ts';
-import { ActionButton, UserErrors } from '../../actions/action.tsx';
+import { ActionButton } from '../../actions/action.tsx';
+import { PreviewFeedback } from '../../actions/feedback.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
@@ -9,7 +10,6 @@ import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
-import { ErrorNotice } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { refetchAll, useQuery } from '../../live/queries.ts';
@@ -66,8 +66,12 @@ const linksDocument = graphql(`
         id
         name
         percent
+        errorMessage
         run {
           databaseId
+          waitingFor {
+            message
+          }
         }
       }
     }
@@ -155,9 +159,7 @@ function LinkTable({ links }: { links: readonly Link[] }) {
           {
             name: 'State',
             value: ({ paused }) => Number(paused),
-            render: ({ paused }) => (
-              <span class={paused ? 'tag warn' : 'tag'}>{paused ? 'Paused' : 'Enabled'}</span>
-            ),
+            render: renderState,
           },
           { name: 'Templates', value: formatSelection },
           { name: 'Copies on target', value: ({ copies }) => copies.length, isNumeric: true, isMinor: true },
@@ -195,9 +197,9 @@ const resumeDocument = graphql(mutation('resumeLink', '__typename'));
 
 async function togglePause({ fromClusterId, toClusterId, paused }: Link) {
   const input = { fromClusterId, toClusterId };
-  const { userErrors } = await (paused ? mutate(resumeDocument, input) : mutate(pauseDocument, input));
+  const outcome = await (paused ? mutate(resumeDocument, input) : mutate(pauseDocument, input));
   refetchAll();
-  return userErrors;
+  return outcome;
 }
 
 const dayNames = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
@@ -246,13 +248,24 @@ function formatSelector({ names, tags, pools, vmids }: Link['templates']['exclud
   return [...names, ...tags, ...pools, ...vmids].join(', ');
 }
 
+function renderState({ paused, transfers }: Link) {
+  if (paused) return <span class="tag warn">Paused</span>;
+  if (transfers.some(({ errorMessage }) => errorMessage !== null))
+    return <span class="tag warn">Retrying</span>;
+  return <span class="tag">Enabled</span>;
+}
+
 function renderTransfers({ transfers }: Link) {
   if (transfers.length === 0) return null;
   return (
     <ul class="lines">
-      {transfers.map(({ id, name, percent, run }) => (
+      {transfers.map(({ id, name, percent, errorMessage, run }) => (
         <li key={id}>
           <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
+          <small class="breakable">
+            {(errorMessage !== null && ` Will be retried: ${errorMessage}`) ||
+              (run.waitingFor && ` ${run.waitingFor.message}`)}
+          </small>
         </li>
       ))}
     </ul>
@@ -260,7 +273,7 @@ function renderTransfers({ transfers }: Link) {
 }
 
 const planLinksDocument = graphql(
-  mutation('planLinks', 'plans { errorMessage lines { sourceName state: status bytes reasonCode reason } }'),
+  mutation('planLinks', 'plans { errorCode lines { sourceName state: status bytes reasonCode reason } }'),
 );
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
@@ -268,18 +281,14 @@ type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
 /** Previews the planned and blocked transfers of a link. Computing the plan contacts both clusters. */
 function PlanSheet({ link, title, onClose }: LinkSheetProps) {
   const { fromClusterId, toClusterId } = link;
-  const { plan, errors, isLoading } = usePreview(
-    { fromClusterId, toClusterId },
-    { load: fetchPlan, delay: 0 },
-  );
+  const preview = usePreview({ fromClusterId, toClusterId }, { load: fetchPlan, delay: 0 });
+  const { plan } = preview;
   const sent = plan?.lines.filter(({ bytes }) => bytes !== null) ?? [];
   const blocked = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
   return (
     <Sheet title={title} onClose={onClose}>
-      {isLoading && <p class="loading">Loading preview…</p>}
-      <UserErrors errors={errors} />
-      {plan && plan.errorMessage !== null && <ErrorNotice message={plan.errorMessage} />}
-      {plan && plan.errorMessage === null && (
+      <PreviewFeedback preview={preview} />
+      {plan && (plan.errorCode === null || plan.errorCode === 'PAUSED') && (
         <>
           {sent.length === 0 && (
             <p>{plan.lines.some(isHeldUp) ? 'No copy can start.' : 'Nothing to copy.'}</p>
@@ -299,6 +308,6 @@ function PlanSheet({ link, title, onClose }: LinkSheetProps) {
 }
 
 async function fetchPlan(input: LinkClusters) {
-  const { plans, userErrors } = await mutate(planLinksDocument, input);
-  return { plan: plans[0] ?? null, errors: userErrors };
+  const payload = await mutate(planLinksDocument, input);
+  return { ...payload, plan: payload.plans[0] ?? null };
 }

@@ -1,20 +1,24 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { placementLabels } from '../../../domain/state-names.ts';
-import { ActionButton, UserErrors, type Action, type FieldError } from '../../actions/action.tsx';
-import { FieldErrorsContext, findFieldErrors } from '../../actions/fields.tsx';
+import { ActionButton, type Action } from '../../actions/action.tsx';
+import { PreviewFeedback } from '../../actions/feedback.tsx';
+import { FormErrors, InvalidFields } from '../../actions/form-errors.tsx';
+import { DraftNotices } from '../../actions/page-form.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { usePreview, type Preview } from '../../actions/use-preview.ts';
+import { useDraft } from '../../actions/use-draft.ts';
+import { isInvalid, usePreview, type Preview } from '../../actions/use-preview.ts';
 import { formatGuest, Lines, PlanLines } from '../../components/plan-lines.tsx';
 import { Snippet } from '../../components/snippet.tsx';
+import { activeRuns } from '../../live/active-runs.ts';
 import { mutate } from '../../live/client.ts';
+import { hasFailed, type Outcome } from '../../live/outcome.ts';
 import { canActAs } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
 import type { ClusterView } from '../clusters/documents.ts';
 import { comparePlans } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
 import {
-  policyFieldTexts,
   resetPolicyDocument,
   setPolicyDocument,
   toFile,
@@ -22,12 +26,14 @@ import {
   toInput,
   type Plan,
   type Policy,
-  type PolicyForm,
   type PolicyInput,
 } from './policy-form.ts';
 
 interface PolicyEditorProps {
-  readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
+  readonly cluster: Pick<
+    ClusterView,
+    'clusterId' | 'nodes' | 'storages' | 'paused' | 'status' | 'templateCount'
+  >;
   readonly policy: Policy;
   /** Shown above the preview while there are no unsaved edits. */
   readonly children: ComponentChildren;
@@ -48,70 +54,68 @@ const jsonLabel = 'JSON for the clusters file or the command line';
 /** Shows the policy form with a live preview of how the edits affect the plan. */
 export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEditorProps) {
   const { clusterId } = cluster;
-  const [edited, setEdited] = useState<{ form: PolicyForm; base: Policy }>();
+  const draft = useDraft(`policy ${clusterId}`, toForm(policy));
   const [isResetting, setResetting] = useState(false);
   const mayEdit = canActAs('ADMIN');
   const saved = toInput(toForm(policy));
-  const input = edited ? toInput(edited.form) : saved;
+  const input = toInput(draft.form);
   const isChanged = JSON.stringify(input) !== JSON.stringify(saved);
-  const load = (requested: PolicyInput) => fetchPlan(clusterId, requested);
-  const before = usePreview(mayEdit ? saved : undefined, { load, delay: 0 });
-  const after = usePreview(isChanged ? input : undefined, { load, delay: debounceMs });
-  const canSave = isChanged && after.errors.length === 0;
+  const request = { clusterId, saved, edited: isChanged ? input : undefined, state: describeState(cluster) };
+  const preview = usePreview(mayEdit ? request : undefined, {
+    load: fetchPlans,
+    delay: isChanged ? debounceMs : 0,
+  });
+  const canSave = isChanged && !isInvalid(preview);
 
-  const finish = async ({ userErrors }: { userErrors: readonly FieldError[] }) => {
-    if (userErrors.length > 0) return userErrors;
+  const finish = async (outcome: Outcome) => {
+    if (hasFailed(outcome)) return outcome;
     await onSaved();
-    setEdited(undefined);
-    return [];
+    draft.discard();
+    return outcome;
   };
   const save = () => mutate(setPolicyDocument, { clusterId, policy: input }).then(finish);
   const reset = () => mutate(resetPolicyDocument, { clusterId }).then(finish);
   return (
     <div class="beside">
-      <div>
-        <p>{sourceDescriptions[policy.source]}</p>
-        <FieldErrorsContext.Provider value={after.errors}>
+      <FormErrors outcome={preview}>
+        <div>
+          <p>{sourceDescriptions[policy.source]}</p>
           <fieldset class="policy-groups" disabled={!mayEdit}>
             <PolicyFields
               isPausedByPolicy={policy.paused}
               cluster={cluster}
-              form={edited?.form ?? toForm(policy)}
-              change={(form) => setEdited({ form, base: edited?.base ?? policy })}
+              form={draft.form}
+              change={draft.change}
             />
           </fieldset>
-        </FieldErrorsContext.Provider>
-        <details>
-          <summary>{jsonLabel}</summary>
-          <Snippet text={toFile(input)} label={jsonLabel} />
-        </details>
-      </div>
-      {mayEdit && (
-        <aside class="card">
-          {!isChanged && children}
-          <PlanPreview before={before} after={after} isChanged={isChanged} />
-          {edited && edited.base.storedAt !== policy.storedAt && (
-            <p class="notice warn">
-              The policy changed while you were editing. Saving will overwrite those changes.
-            </p>
-          )}
-          <div class="actions">
-            <ActionButton action={save} success="Policy saved." isPrimary isDisabled={!canSave}>
-              Save policy
-            </ActionButton>
-            {isChanged && (
-              <button type="button" onClick={() => setEdited(undefined)}>
-                Discard changes
-              </button>
-            )}
-            {policy.source === 'STORED' && (
-              <button type="button" onClick={() => setResetting(true)}>
-                Reset policy
-              </button>
-            )}
-          </div>
-        </aside>
-      )}
+          <details>
+            <summary>{jsonLabel}</summary>
+            <Snippet text={toFile(input)} label={jsonLabel} />
+          </details>
+        </div>
+        {mayEdit && (
+          <aside class="card">
+            {!isChanged && children}
+            <PlanPreview preview={preview} isChanged={isChanged} />
+            {isChanged && <DraftNotices draft={draft} />}
+            <div class="actions">
+              <ActionButton action={save} success="Policy saved." isPrimary isDisabled={!canSave}>
+                Save policy
+              </ActionButton>
+              {isChanged && (
+                <button type="button" onClick={draft.discard}>
+                  Discard changes
+                </button>
+              )}
+              {policy.source === 'STORED' && (
+                <button type="button" onClick={() => setResetting(true)}>
+                  Reset policy
+                </button>
+              )}
+            </div>
+          </aside>
+        )}
+      </FormErrors>
       {isResetting && <ResetSheet action={reset} onClose={() => setResetting(false)} />}
     </div>
   );
@@ -119,7 +123,13 @@ export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEdito
 
 function ResetSheet({ action, onClose }: { action: Action; onClose: () => void }) {
   return (
-    <FormSheet title="Reset policy" start="Reset policy" action={action} onClose={onClose}>
+    <FormSheet
+      title="Reset policy"
+      start="Reset policy"
+      success="Policy reset."
+      action={action}
+      onClose={onClose}
+    >
       <p>
         The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to the
         default policy.
@@ -128,46 +138,55 @@ function ResetSheet({ action, onClose }: { action: Action; onClose: () => void }
   );
 }
 
-async function fetchPlan(clusterId: string, policy: PolicyInput) {
-  const input = { clusterId, policy, dryRun: true };
-  const { plan, policy: result, userErrors } = await mutate(setPolicyDocument, input);
-  return { plan: plan && { ...plan, excludedNodes: result?.excludedNodes ?? [] }, errors: userErrors };
+/** Returns what a plan depends on besides the policy, so that the preview is reloaded when work starts or ends. */
+function describeState({ clusterId, nodes, paused, status, templateCount }: PolicyEditorProps['cluster']) {
+  const runs = activeRuns.state.value.data?.filter((run) => run.clusterId === clusterId) ?? [];
+  return [paused, status, templateCount, nodes.map(({ state }) => state), runs.map(({ id }) => id)];
 }
 
 type PolicyPlan = Plan & { excludedNodes: readonly { name: string; replicaCount: number }[] };
 
-interface PlanPreviewProps {
+interface Plans {
   /** The replication plan that results from the saved policy. */
-  readonly before: Preview<PolicyPlan>;
+  readonly saved: PolicyPlan | null;
   /** The replication plan that would result from the unsaved policy edits. */
-  readonly after: Preview<PolicyPlan>;
-  readonly isChanged: boolean;
+  readonly edited: PolicyPlan | null;
+}
+
+/** Plans both policies at the same moment, so that the plans differ only by the edits. */
+async function fetchPlans(request: { clusterId: string; saved: PolicyInput; edited?: PolicyInput }) {
+  const [saved, edited] = await Promise.all([
+    fetchPlan(request.clusterId, request.saved),
+    request.edited && fetchPlan(request.clusterId, request.edited),
+  ]);
+  return { ...(edited ?? saved), plan: { saved: saved.plan, edited: edited?.plan ?? null } };
+}
+
+async function fetchPlan(clusterId: string, policy: PolicyInput) {
+  const payload = await mutate(setPolicyDocument, { clusterId, policy, dryRun: true });
+  const excludedNodes = payload.policy?.excludedNodes ?? [];
+  return { ...payload, plan: payload.plan && { ...payload.plan, excludedNodes } };
 }
 
 /** Shows how the policy edits would change the replication plan, followed by the full plan. */
-function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
-  const shown = isChanged ? after : before;
+function PlanPreview({ preview, isChanged }: { preview: Preview<Plans>; isChanged: boolean }) {
+  const { saved, edited } = preview.plan ?? {};
+  const shown = isChanged ? edited : saved;
   return (
     <section aria-live="polite">
       <h2>Preview</h2>
-      {shown.isLoading && <p class="loading">Loading preview…</p>}
-      <UserErrors errors={shown.errors.map(prefixFieldLabel)} />
+      <PreviewFeedback preview={preview} />
+      <InvalidFields />
       {!isChanged && <p>Edit a field to preview its effect before saving.</p>}
-      {isChanged && before.plan && after.plan && <Difference saved={before.plan} edited={after.plan} />}
-      {shown.plan && (
+      {isChanged && saved && edited && <Difference saved={saved} edited={edited} />}
+      {shown && (
         <details>
           <summary>Full plan</summary>
-          <PlanLines plan={shown.plan} />
+          <PlanLines plan={shown} />
         </details>
       )}
     </section>
   );
-}
-
-/** Prefixes an error with its field label, because the field may be scrolled out of view. */
-function prefixFieldLabel(error: FieldError): FieldError {
-  const found = Object.entries(policyFieldTexts).find(([name]) => findFieldErrors([error], name).length > 0);
-  return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 
 const outcomeLabels = { ...placementLabels, COPIED: 'Planned (next run)' };
@@ -196,7 +215,7 @@ export function ExcludedNodes({
 function Difference({ saved, edited }: { saved: PolicyPlan; edited: PolicyPlan }) {
   const { placements, removed, retained } = comparePlans(saved, edited);
   if (placements.length + removed.length + retained.length + edited.excludedNodes.length === 0)
-    return <p>These changes do not affect the replication plan.</p>;
+    return edited.errorMessage === null && <p>These changes do not affect the replication plan.</p>;
   return (
     <>
       <ExcludedNodes nodes={edited.excludedNodes}>

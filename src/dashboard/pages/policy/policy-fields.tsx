@@ -13,9 +13,9 @@ import { useQuery } from '../../live/queries.ts';
 import { compareNames } from '../../texts/format.ts';
 import type { ClusterView } from '../clusters/documents.ts';
 import {
+  hasIncludeList,
   outdatedLabels,
   policyFieldTexts,
-  type IncludeMode,
   type Policy,
   type PolicyForm,
   type TagRule,
@@ -140,7 +140,7 @@ const criteriaLabels = {
 const templateModeLabels = {
   ALL: 'All',
   LISTED: 'Templates that match any of the criteria below',
-} satisfies Record<IncludeMode, string>;
+} satisfies Record<PolicyForm['templates.include'], string>;
 
 /** Renders the fields that include and exclude the templates of a cluster. */
 function SelectionFields({ clusterId, form, change }: FormPartProps & { clusterId: string }) {
@@ -168,8 +168,10 @@ function SelectionFields({ clusterId, form, change }: FormPartProps & { clusterI
   };
   return (
     <>
-      <SelectField {...bind('templates.include')} labels={templateModeLabels} />
-      {form['templates.include'] === 'LISTED' && renderSelector('templates.include')}
+      {form.mode === 'ON_DEMAND' && (
+        <SelectField {...bind('templates.include')} labels={templateModeLabels} />
+      )}
+      {hasIncludeList(form) && renderSelector('templates.include')}
       {renderSelector('templates.exclude')}
     </>
   );

@@ -1,4 +1,5 @@
 import { defaultVmidRange } from '../../../domain/defaults.ts';
+import type { FieldTexts } from '../../actions/fields.tsx';
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, mutation, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
@@ -71,10 +72,7 @@ export const policyFields = graphql(`
 `);
 
 export const setPolicyDocument = graphql(
-  mutation(
-    'setReplicationPolicy',
-    'plan { ...Plan } policy { excludedNodes { name replicaCount } } warnings',
-  ),
+  mutation('setReplicationPolicy', 'plan { ...Plan } policy { excludedNodes { name replicaCount } }'),
   [planFields],
 );
 export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', '__typename'));
@@ -86,12 +84,6 @@ export type PolicyInput = Required<VariablesOf<typeof setPolicyDocument>['input'
 export type Plan = FragmentOf<typeof planFields>;
 
 type Selector = Policy['templates']['exclude'];
-
-/**
- * Whether a policy has an explicit include list (`LISTED`) or not (`ALL`). A policy in `SELECTED` mode
- * includes no templates unless it has a list.
- */
-export type IncludeMode = 'ALL' | 'LISTED';
 
 /** How replicas are tagged: inherit nothing new, sync with the original, or use only the added tags. */
 export type TagRule = 'AS_COPIED' | 'FOLLOW' | 'OWN';
@@ -105,8 +97,9 @@ export function toForm(policy: Policy) {
   const { include, exclude } = policy.templates;
   return {
     paused: policy.paused,
-    mode: policy.mode,
-    'templates.include': include === null ? 'ALL' : 'LISTED',
+    // With a list, ALL_NODES copies only the listed templates too.
+    mode: policy.mode === 'ALL_NODES' && include !== null ? 'SELECTED' : policy.mode,
+    'templates.include': include !== null && policy.mode === 'ON_DEMAND' ? 'LISTED' : 'ALL',
     'templates.include.names': formatList(include?.names),
     'templates.include.tags': formatList(include?.tags),
     'templates.include.pools': formatList(include?.pools),
@@ -146,13 +139,18 @@ export function toForm(policy: Policy) {
   } as const;
 }
 
+/** Returns whether only the listed templates are copied. Only the on-demand mode leaves that choice open. */
+export function hasIncludeList(form: PolicyForm): boolean {
+  return form.mode === 'ON_DEMAND' ? form['templates.include'] === 'LISTED' : form.mode === 'SELECTED';
+}
+
 /** Converts form values to the mutation input. Validation is left to the server. */
 export function toInput(form: PolicyForm): PolicyInput {
   return {
     paused: form.paused,
     mode: form.mode,
     templates: {
-      include: form['templates.include'] === 'ALL' ? null : readSelector(form, 'templates.include'),
+      include: hasIncludeList(form) ? readSelector(form, 'templates.include') : null,
       exclude: readSelector(form, 'templates.exclude'),
     },
     nodes: {
@@ -186,7 +184,7 @@ export function toInput(form: PolicyForm): PolicyInput {
     copyFrom: form.copyFrom,
     reservePercent: readOptional(form.reservePercent, parseAmount),
     keepPreviousDays: readOptional(form.keepPreviousDays, parseAmount),
-    overcommit: readOptional(form.overcommit, (text) => Number(text) || 0),
+    overcommit: readOptional(form.overcommit, (text) => (Number.isFinite(Number(text)) ? Number(text) : 0)),
     sameName: form.sameName,
     outdated: form.outdated,
     orphans: form.orphans,
@@ -219,7 +217,7 @@ export function formatBandwidth(limit: number | null): string {
 
 /** Converts MiB/s to KiB/s. Invalid text becomes -1, which the server rejects. */
 function parseBandwidth(text: string): number | null {
-  return readOptional(text, (value) => Math.round(Number(value) * 1024) || -1);
+  return readOptional(text, (value) => parseInteger(String(Math.round(Number(value) * 1024))) || -1);
 }
 
 function readSelector(form: PolicyForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
@@ -246,10 +244,10 @@ function readOptional(text: string, read: (text: string) => number): number | nu
 const patternsHint = 'Comma-separated. Use * as a wildcard.';
 
 /** Label and hint of each policy field, keyed by input path. */
-export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [string, string?]>> = {
+export const policyFieldTexts: FieldTexts<PolicyForm> = {
   paused: ['Do not start new copies', 'Cluster scans continue while replication is paused.'],
   mode: ['Replication mode'],
-  'templates.include': ['Templates'],
+  'templates.include': ['Templates that can be requested'],
   'templates.include.names': ['Included templates', patternsHint],
   'templates.include.tags': ['Tags'],
   'templates.include.pools': ['Pools'],
@@ -275,6 +273,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   bandwidthLimit: [
     'Bandwidth (MiB/s)',
     'The limit applies to each copy operation. If empty, the Proxmox limits apply.',
+    'must be a number between 0.001 and 2000000, without a unit, such as 50 or 1.5',
   ],
   'limits.perCluster': [
     'Per cluster',
@@ -303,6 +302,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   overcommit: [
     'Thin storage overcommit ratio',
     'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',
+    'must be a number between 1 and 1000, such as 1.5',
   ],
   sameName: ['Original templates with the same name'],
   outdated: ['Outdated replicas'],
@@ -316,5 +316,5 @@ export const outdatedLabels = {
 
 /** 0 turns these settings off, so invalid text becomes -1, which the server rejects. */
 function parseAmount(text: string): number {
-  return /^\d+$/.test(text.trim()) ? Number(text) : -1;
+  return /^\d{1,9}$/.test(text.trim()) ? Number(text) : -1;
 }

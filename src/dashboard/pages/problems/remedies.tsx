@@ -116,7 +116,10 @@ function StepButton({
   const { mutation: name, input, isDestructive } = step;
   if (!button || name === null || input === null) return null;
   const text = label ?? button.label;
-  const request = { action: () => execute(name, input), success: `Requested: ${text}.` };
+  const request = {
+    action: () => execute(name, input),
+    success: name === 'scanCluster' ? 'Scan finished.' : `Requested: ${text}.`,
+  };
   if (!button.needsConfirmation)
     return (
       <ActionButton {...request} isPrimary={isPreferred}>
@@ -161,10 +164,7 @@ function StepButton({
 
 /** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
 export async function execute(name: string, input: object) {
-  // A removal skips blocked replicas without failing, so their reasons must be shown here.
-  const fields = name === 'removeReplicas' ? 'keep { reason }' : '__typename';
-  const document = parse(mutation(name, fields));
-  const { userErrors, keep = [] } = await mutate<{ keep?: { reason: string }[] }, unknown>(document, input);
+  const outcome = await mutate<unknown, unknown>(parse(mutation(name, '__typename')), input);
   refetchAll();
-  return [...userErrors, ...keep.map(({ reason }) => ({ message: reason, field: null }))];
+  return outcome;
 }

@@ -10,7 +10,6 @@ import { foundNoNewImage, RunProgress, RunState } from '../../components/progres
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
-import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -205,18 +204,14 @@ function Requester({ runId }: { runId: number }) {
 }
 
 const cancelDocument = graphql(mutation('cancelReplicationRun', '__typename'));
-const retryDocument = graphql(mutation('retryReplicationRun', 'run { databaseId }'));
+const retryDocument = graphql(mutation('retryReplicationRun', '__typename'));
 
 function RunActions({ run }: { run: RunView }) {
   const [dialog, setDialog] = useState<'cancel' | 'retry'>();
   const close = () => setDialog(undefined);
   const isActive = run.status !== 'FINISHED';
-  const cancel = async () => (await mutate(cancelDocument, { id: run.id })).userErrors;
-  const retry = async () => {
-    const { userErrors, run: next } = await mutate(retryDocument, { id: run.id });
-    if (next) showToast('Retry started.', next.databaseId);
-    return userErrors;
-  };
+  const cancel = () => mutate(cancelDocument, { id: run.id });
+  const retry = { action: () => mutate(retryDocument, { id: run.id }), success: 'Retry started.' };
   return (
     <div class="actions">
       {isActive && run.cancelRequestedAt === null && canActAs(getControlRole(run)) && (
@@ -224,13 +219,19 @@ function RunActions({ run }: { run: RunView }) {
           Cancel run
         </button>
       )}
-      {canRetry(run, canActAs) &&
+      {run.retryRunId !== null && (
+        <a class="button" href={`/runs/${run.retryRunId}`}>
+          Retried as run {run.retryRunId}
+        </a>
+      )}
+      {run.retryRunId === null &&
+        canRetry(run, canActAs) &&
         (isRetryDestructive(run) ? (
           <button type="button" class="danger" onClick={() => setDialog('retry')}>
             Retry
           </button>
         ) : (
-          <ActionButton action={retry}>Retry</ActionButton>
+          <ActionButton {...retry}>Retry</ActionButton>
         ))}
       {dialog === 'cancel' && (
         <FormSheet
@@ -247,7 +248,7 @@ function RunActions({ run }: { run: RunView }) {
           title="Retry this run"
           start="Retry run"
           warning="This run deletes guests."
-          action={retry}
+          {...retry}
           onClose={close}
         >
           <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>

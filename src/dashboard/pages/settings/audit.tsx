@@ -21,7 +21,7 @@ const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
 /** Shows the audit log, with filters for actor and outcome. */
 export function Audit() {
   const [query, change] = useSearchParams();
-  const actor = query['actor'] || null;
+  const actor = query['actor']?.trim() || null;
   const outcome = outcomes.find((name) => name === query['outcome']) ?? null;
   const includeDryRuns = query['previews'] === 'yes';
   const pagination = usePagination(JSON.stringify([actor, outcome, includeDryRuns]));
@@ -42,8 +42,8 @@ export function Audit() {
               Actor
               <input
                 type="search"
-                value={actor ?? ''}
-                onChange={({ currentTarget }) => change({ actor: currentTarget.value.trim() })}
+                value={query['actor'] ?? ''}
+                onInput={({ currentTarget }) => change({ actor: currentTarget.value })}
               />
             </label>
             <FilterSelect

@@ -48,10 +48,10 @@ export const deliveriesDocument = graphql(`
   }
 `);
 
-export const createWebhookDocument = graphql(mutation('createWebhook', 'warning'));
-export const updateWebhookDocument = graphql(mutation('updateWebhook', 'warning'));
+export const createWebhookDocument = graphql(mutation('createWebhook', '__typename'));
+export const updateWebhookDocument = graphql(mutation('updateWebhook', '__typename'));
 export const deleteWebhookDocument = graphql(mutation('deleteWebhook', '__typename'));
-export const testWebhookDocument = graphql(mutation('testWebhook', 'test { delivered status error }'));
+export const testWebhookDocument = graphql(mutation('testWebhook', '__typename'));
 
 export const tokensDocument = graphql(`
   query Tokens($after: String) {
@@ -69,6 +69,7 @@ export const tokensDocument = graphql(`
         state
         expiresAt
         lastUsedAt
+        isOwn
       }
     }
   }

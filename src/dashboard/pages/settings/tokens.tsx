@@ -11,6 +11,7 @@ import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
+import type { Outcome } from '../../live/outcome.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs, ensureSession, session } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -40,9 +41,11 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
     setCreating(false);
     void result.refetch();
   };
-  const show = async (token: string) => {
-    await ensureSession(token);
-    setSecret(token);
+  const show = async (payload: Outcome & { token: string | null }) => {
+    if (payload.token === null) return payload;
+    await ensureSession(payload.token);
+    setSecret(payload.token);
+    return payload;
   };
   return (
     <QueryResult result={result}>
@@ -75,14 +78,14 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
             <FormSheet
               title="Revoke token"
               start="Revoke token"
-              warning={`${opened.token.name} will stop working and its subscriptions will be closed. This cannot be undone.`}
+              warning={`${opened.token.name} will stop working and its subscriptions will be closed. This cannot be undone.${opened.token.isOwn ? ' You are signed in with this token, so you will be signed out.' : ''}`}
               success="Token revoked."
-              action={async () => (await mutate(revokeTokenDocument, { id: opened.token.id })).userErrors}
+              action={() => mutate(revokeTokenDocument, { id: opened.token.id })}
               onClose={close}
             />
           )}
           {secret !== undefined && !opened && !isCreating && (
-            <Sheet title="Your new token" onClose={() => setSecret(undefined)}>
+            <Sheet title="Your new token" unsaved="the token" onClose={() => setSecret(undefined)}>
               <p>Copy the token now. It will not be shown again.</p>
               <Snippet text={secret} label="Your new token" />
             </Sheet>
@@ -156,7 +159,7 @@ const defaultLifetimeMs = defaultTokenDays * 86_400_000;
 
 interface NewTokenProps {
   /** Called with the new token's secret, which the server returns only once. */
-  onCreated(token: string): Promise<void>;
+  onCreated(payload: Outcome & { token: string | null }): Promise<Outcome>;
   onClose(): void;
 }
 
@@ -168,11 +171,7 @@ function RotateToken({
 }: NewTokenProps & { token: ApiToken }) {
   const suggested = new Date(Math.max(Date.parse(expiresAt), Date.now() + defaultLifetimeMs));
   const [day, setDay] = useState(suggested.toISOString().slice(0, 10));
-  const rotate = async () => {
-    const { token, userErrors } = await mutate(rotateTokenDocument, { id, expiresAt: `${day}T23:59:59Z` });
-    if (token !== null) await onCreated(token);
-    return userErrors;
-  };
+  const rotate = () => mutate(rotateTokenDocument, { id, expiresAt: `${day}T23:59:59Z` }).then(onCreated);
   return (
     <FormSheet
       title="Rotate token"
@@ -205,7 +204,7 @@ function NewToken({ onCreated, onClose }: NewTokenProps) {
     clusterIds: [],
   }));
   const bind = bindForm(form, setForm, fieldTexts);
-  const create = async () => {
+  const create = () => {
     const { name, role, expiresAt, clusterIds } = form;
     const input = {
       name: name.trim(),
@@ -213,9 +212,7 @@ function NewToken({ onCreated, onClose }: NewTokenProps) {
       expiresAt: `${expiresAt}T23:59:59Z`,
       clusterIds: clusterIds.length > 0 ? [...clusterIds] : null,
     };
-    const { token, userErrors } = await mutate(createTokenDocument, input);
-    if (token !== null) await onCreated(token);
-    return userErrors;
+    return mutate(createTokenDocument, input).then(onCreated);
   };
   return (
     <FormSheet title="New token" start="New token" action={create} onClose={onClose}>

@@ -1,7 +1,7 @@
 import { Bell } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { detectWebhookFormat } from '../../../domain/webhook-format.ts';
-import { ActionButton } from '../../actions/action.tsx';
+import { ActionButton, type Action } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
@@ -11,7 +11,6 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
-import { showToast } from '../../components/toasts.tsx';
 import { mutate } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
@@ -39,29 +38,15 @@ interface OpenDialog {
 export function Webhooks({ isCreating, setCreating }: CreationProps) {
   const result = useQuery(webhooksDocument, {}, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
-  const [warning, setWarning] = useState<string | null>(null);
   const close = () => {
     setOpened(undefined);
     setCreating(false);
     void result.refetch();
   };
-  const refresh = (next: string | null) => {
-    setWarning(next);
-    return result.refetch();
-  };
-  const remove = async (id: string) => {
-    setWarning(null);
-    return (await mutate(deleteWebhookDocument, { id })).userErrors;
-  };
   return (
     <QueryResult result={result}>
       {({ webhooks }) => (
         <>
-          {warning && (
-            <p class="notice warn" role="alert">
-              {warning}
-            </p>
-          )}
           {webhooks.length === 0 ? (
             <EmptyState
               icon={Bell}
@@ -79,12 +64,10 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
               ntfy, Gotify or your own service.
             </EmptyState>
           ) : (
-            <WebhookTable webhooks={webhooks} open={setOpened} onDone={refresh} />
+            <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
           )}
-          {isCreating && <WebhookSheet onWarning={setWarning} onClose={close} />}
-          {opened?.kind === 'edit' && (
-            <WebhookSheet webhook={opened.webhook} onWarning={setWarning} onClose={close} />
-          )}
+          {isCreating && <WebhookSheet onClose={close} />}
+          {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
           {opened?.kind === 'deliveries' && (
             <Sheet title={`Deliveries: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
@@ -96,7 +79,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
               start="Delete webhook"
               warning={`${opened.webhook.url} will no longer receive events. Pending deliveries will be discarded.`}
               success="Webhook deleted."
-              action={() => remove(opened.webhook.id)}
+              action={() => mutate(deleteWebhookDocument, { id: opened.webhook.id })}
               onClose={close}
             />
           )}
@@ -109,7 +92,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
 interface WebhookTableProps {
   readonly webhooks: readonly Webhook[];
   open(dialog: OpenDialog): void;
-  onDone(warning: string | null): Promise<void>;
+  onDone(): Promise<void>;
 }
 
 const formatLabels = {
@@ -169,23 +152,17 @@ function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
 
 function WebhookButtons({ webhook, onDone }: { webhook: Webhook } & Pick<WebhookTableProps, 'onDone'>) {
   const { id, active } = webhook;
-  const test = async () => {
-    const { test: result, userErrors } = await mutate(testWebhookDocument, { id });
-    if (result?.delivered) showToast(`Delivered${result.status === null ? '' : ` (HTTP ${result.status})`}`);
-    await onDone(null);
-    const hasFailed = result && !result.delivered;
-    const message = result?.error ?? 'The test delivery failed. Check the URL and the receiver.';
-    return hasFailed ? [{ message, field: null }] : userErrors;
-  };
   const toggle = async () => {
-    const { userErrors, warning } = await mutate(updateWebhookDocument, { id, active: !active });
-    await onDone(warning);
-    return userErrors;
+    const outcome = await mutate(updateWebhookDocument, { id, active: !active });
+    await onDone();
+    return outcome;
   };
   return (
     <>
-      <ActionButton action={test}>Test</ActionButton>
-      <ActionButton action={toggle}>{active ? 'Disable' : 'Enable'}</ActionButton>
+      <ActionButton action={() => mutate(testWebhookDocument, { id })}>Test</ActionButton>
+      <ActionButton action={toggle} success={active ? 'Webhook disabled.' : 'Webhook enabled.'}>
+        {active ? 'Disable' : 'Enable'}
+      </ActionButton>
     </>
   );
 }
@@ -225,12 +202,11 @@ const fieldTexts = {
 
 interface WebhookSheetProps {
   readonly webhook?: Webhook;
-  onWarning(warning: string | null): void;
   onClose(): void;
 }
 
 /** Renders the form that edits `webhook`, or creates a webhook if none is given. */
-function WebhookSheet({ webhook, onWarning, onClose }: WebhookSheetProps) {
+function WebhookSheet({ webhook, onClose }: WebhookSheetProps) {
   const clusters = useClusterNames();
   const [form, setForm] = useState(() => toWebhookForm(webhook));
   const change = (edited: WebhookForm) => {
@@ -241,13 +217,11 @@ function WebhookSheet({ webhook, onWarning, onClose }: WebhookSheetProps) {
     setForm(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
   };
   const bind = bindForm(form, change, fieldTexts);
-  const save = async () => {
+  const save: Action = ({ idempotencyKey }) => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
-    const { userErrors, warning } = await (webhook
+    return webhook
       ? mutate(updateWebhookDocument, { ...input, id: webhook.id, secret: input.secret || undefined })
-      : mutate(createWebhookDocument, input));
-    onWarning(warning);
-    return userErrors;
+      : mutate(createWebhookDocument, { ...input, idempotencyKey });
   };
   return (
     <FormSheet
@@ -295,7 +269,11 @@ function Deliveries({ id }: { id: string }) {
       {({ node }) => {
         const page = node && 'deliveries' in node ? node.deliveries : undefined;
         if (!page || page.totalCount === 0)
-          return <EmptyState title="No deliveries yet." docs="guides/webhooks.md" />;
+          return (
+            <EmptyState title="No events were sent yet" docs="guides/webhooks.md">
+              Tests are not listed here.
+            </EmptyState>
+          );
         return (
           <>
             <DataTable

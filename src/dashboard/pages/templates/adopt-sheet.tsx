@@ -49,9 +49,9 @@ export function AdoptSheet({ template, originalName, onClose }: AdoptSheetProps)
   const [role, setRole] = useState<keyof typeof roleLabels>(cause === 'ORPHANED' ? 'original' : '');
   const [confirm, setConfirm] = useState('');
   const [asOriginal, asCopy] = [role === 'original', role === 'copy'];
-  const adopt = async () => {
+  const adopt = () => {
     const input = { clusterId: clusterId ?? '', vmid, asOriginal, asCopy, confirm };
-    return (await mutate(adoptDocument, input)).userErrors;
+    return mutate(adoptDocument, input);
   };
   return (
     <FormSheet

@@ -6,12 +6,14 @@ import {
   describeGuestState,
   groupClones,
 } from '../../../domain/clone-groups.ts';
-import { useAction, UserErrors } from '../../actions/action.tsx';
+import { useAction } from '../../actions/action.tsx';
+import { Feedback } from '../../actions/feedback.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
 import { Age } from '../../components/time.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { succeeded } from '../../live/outcome.ts';
 import { canActAs, isReadOnly } from '../../live/session.ts';
 
 const clonesDocument = graphql(clonesQuery);
@@ -28,7 +30,7 @@ const columns: readonly Column<Report['possiblyRelated'][number]>[] = [
 /** Lists the guests that were cloned from a template. The query runs only on request, because it reads every guest. */
 export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number }) {
   const [report, setReport] = useState<Report | null>(null);
-  const { isBusy, errors, run } = useAction();
+  const { isBusy, failure, run } = useAction({ showsFailure: true });
   if (!canActAs('OPERATOR'))
     return (
       <Card title="Clones">
@@ -38,7 +40,7 @@ export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number })
   const find = async () => {
     setReport(null);
     setReport((await send(clonesDocument, { clusterId, vmid })).templateClones);
-    return [];
+    return succeeded;
   };
   const button = (
     <button type="button" disabled={isBusy} onClick={() => void run(find)}>
@@ -47,7 +49,7 @@ export function Clones({ clusterId, vmid }: { clusterId: string; vmid: number })
   );
   return (
     <Card title="Clones" actions={button}>
-      <UserErrors errors={errors} />
+      <Feedback outcome={failure} />
       {report ? (
         <CloneGroups report={report} />
       ) : (

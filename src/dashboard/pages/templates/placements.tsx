@@ -106,34 +106,41 @@ interface PlacementSheetProps {
 
 /** Renders a side panel with the state, copy progress and available actions of a template on one node. */
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
-  const [dialog, setDialog] = useState<'copy' | 'remove' | 'discardEdits'>();
+  // A dialog stays with its guest, even if the cell changes while it is open.
+  const [dialog, setDialog] = useState<
+    { kind: 'copy' } | { kind: 'remove' | 'discardEdits'; vmid: number }
+  >();
   const { node, vmid, reason, step } = placement;
   const state = getDisplayState(placement);
   const replica = row.isClassTemplate ? undefined : findReplica(placement);
-  if (dialog === 'copy') {
+  if (dialog?.kind === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }
-  if (dialog === 'remove' && replica !== undefined) {
-    return <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [replica] }} onClose={onClose} />;
+  if (dialog?.kind === 'remove') {
+    return (
+      <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [dialog.vmid] }} onClose={onClose} />
+    );
   }
-  if (dialog === 'discardEdits' && vmid !== null) {
-    return <DiscardEditsSheet name={row.name} clusterId={row.clusterId} vmid={vmid} onClose={onClose} />;
+  if (dialog?.kind === 'discardEdits') {
+    return (
+      <DiscardEditsSheet name={row.name} clusterId={row.clusterId} vmid={dialog.vmid} onClose={onClose} />
+    );
   }
   const canCopy = !row.isReplica && (isCopyable(placement) || state === 'EXCLUDED');
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
-        <button type="button" class="danger" onClick={() => setDialog('remove')}>
+        <button type="button" class="danger" onClick={() => setDialog({ kind: 'remove', vmid: replica })}>
           Remove this replica
         </button>
       )}
-      {state === 'MODIFIED' && canActAs('ADMIN') && (
-        <button type="button" class="danger" onClick={() => setDialog('discardEdits')}>
+      {state === 'MODIFIED' && vmid !== null && canActAs('ADMIN') && (
+        <button type="button" class="danger" onClick={() => setDialog({ kind: 'discardEdits', vmid })}>
           Discard edits
         </button>
       )}
       {canCopy && (
-        <button type="button" class="primary" onClick={() => setDialog('copy')}>
+        <button type="button" class="primary" onClick={() => setDialog({ kind: 'copy' })}>
           Copy to this node
         </button>
       )}

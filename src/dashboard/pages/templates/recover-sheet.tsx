@@ -1,12 +1,12 @@
 import { useLocation } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { describeDeletedImages, describeRecovery } from '../../../domain/recovery.ts';
-import { endSentence } from '../../../domain/sentence.ts';
 import { CheckField, TextField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
+import { fail } from '../../live/outcome.ts';
 import {
   formatCopy,
   formatMoment,
@@ -20,7 +20,7 @@ import {
 const recoverDocument = graphql(
   mutation(
     'recoverTemplate',
-    'plan { source { vmid node } name vmid node pool tags storages warnings } run { databaseId }',
+    'plan { source { vmid node } name vmid node pool tags storages } run { databaseId }',
   ),
 );
 
@@ -58,53 +58,34 @@ function RecoverForm({
   const [node, setNode] = useState(suggestion.node ?? '');
   // As in the API, null is the former pool, and an empty string is no pool.
   const [pool, setPool] = useState<string | null>(null);
-  const [checks, setChecks] = useState(0);
   const submit = async ({ dryRun }: ActionRequest) => {
-    if (!/^\d{0,9}$/.test(vmid))
-      return {
-        plan: null,
-        userErrors: [{ message: 'A VMID is a number of up to nine digits.', field: null }],
-      };
+    if (!/^\d{0,9}$/.test(vmid)) return { ...fail('must be a whole number', 'vmid'), plan: null };
     const place = {
       vmid: vmid ? Number(vmid) : null,
       node: node || null,
       pool,
     };
-    const { plan, run, userErrors } = await mutate(recoverDocument, {
+    const payload = await mutate(recoverDocument, {
       clusterId,
       name,
       from,
       ...place,
       dryRun,
     });
+    const { plan, run } = payload;
     if (plan && run)
       route(`/templates/${encodeURIComponent(clusterId)}/${plan.vmid}?recovery=${run.databaseId}`);
-    return { plan, userErrors, runNumber: run?.databaseId };
+    return payload;
   };
   return (
     <ActionSheet
       title={`Recover ${name}`}
       start="Recover"
       success={`Recovering ${name}.`}
-      inputs={[from, vmid, node, pool, checks]}
+      inputs={[from, vmid, node, pool]}
       submit={submit}
       onClose={onClose}
-      describe={(plan) =>
-        plan ? (
-          <>
-            <p>{describeRecovery(plan.source, plan)}</p>
-            {plan.warnings.map((warning) => (
-              <p key={warning} class="notice warn">
-                {endSentence(warning)}
-              </p>
-            ))}
-          </>
-        ) : (
-          <button type="button" onClick={() => setChecks(checks + 1)}>
-            Check again
-          </button>
-        )
-      }
+      describe={(plan) => <p>{describeRecovery(plan.source, plan)}</p>}
     >
       <ImageChoice images={images} value={from} change={setFrom} />
       <p>Leave these empty to put the original where it was.</p>

@@ -1,17 +1,19 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
-import { ActionSheet, FormSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { ActionSheet, FormSheet, type ActionRequest } from '../../actions/sheets.tsx';
+import type { PreviewResult } from '../../actions/use-preview.ts';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { Commands } from '../../components/snippet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 
-const replicateDocument = graphql(mutation('replicate', 'runs { databaseId } plans { ...Plan }'), [
-  planFields,
-]);
+const replicateDocument = graphql(mutation('replicate', 'plans { ...Plan }'), [planFields]);
 
 type Plans = NonNullable<ResultOf<typeof replicateDocument>['payload']['plans']>;
+
+const hasCopies = ({ lines }: Plans[number]) => lines.some(({ method }) => method !== null);
 
 interface ReplicateSheetProps {
   /**
@@ -26,8 +28,14 @@ interface ReplicateSheetProps {
 
 /** Renders a dialog that previews and starts replication of the given templates. */
 export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps) {
-  const submit = async ({ dryRun, idempotencyKey }: ActionRequest): Promise<ActionResult<Plans>> => {
-    const clusters = Map.groupBy(templates, ({ clusterId }) => clusterId);
+  const submit = async (
+    { dryRun, idempotencyKey }: ActionRequest,
+    confirmed?: Plans,
+  ): Promise<PreviewResult<Plans>> => {
+    // A cluster without work would get an empty run.
+    const idle = new Set(confirmed?.flatMap((plan) => (hasCopies(plan) ? [] : plan.clusterId)));
+    const requested = templates.filter(({ clusterId }) => !idle.has(clusterId ?? ''));
+    const clusters = Map.groupBy(requested, ({ clusterId }) => clusterId);
     const results = await Promise.all(
       [...clusters].map(([clusterId, group]) => {
         const vmids = group.flatMap(({ vmid }) => vmid ?? []);
@@ -40,11 +48,7 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
         return mutate(replicateDocument, input);
       }),
     );
-    return {
-      plan: results.flatMap(({ plans }) => plans ?? []),
-      userErrors: results.flatMap(({ userErrors }) => userErrors),
-      runNumber: results.flatMap(({ runs }) => runs)[0]?.databaseId,
-    };
+    return { ...combineOutcomes(...results), plan: results.flatMap(({ plans }) => plans ?? []) };
   };
   return (
     <ActionSheet
@@ -52,7 +56,7 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
       start="Start replication"
       success="Replication started."
       submit={submit}
-      hasWork={(plans) => plans.some(({ lines }) => lines.some(({ method }) => method !== null))}
+      hasWork={(plans) => plans.some(hasCopies)}
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
       onClose={onClose}
     />
@@ -78,7 +82,7 @@ export function DiscardEditsSheet({
       start="Discard edits"
       isDestructive
       success="The edits are being discarded."
-      action={async () => (await mutate(discardEditsDocument, input)).userErrors}
+      action={() => mutate(discardEditsDocument, input)}
       onClose={onClose}
     >
       <p>
@@ -92,7 +96,7 @@ export function DiscardEditsSheet({
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'run { databaseId } remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands } warnings',
+    'remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands }',
   ),
 );
 
@@ -113,7 +117,7 @@ function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose
   return async (
     { dryRun, idempotencyKey, confirm }: ActionRequest,
     confirmed?: RemovalPreview,
-  ): Promise<ActionResult<RemovalPreview>> => {
+  ): Promise<PreviewResult<RemovalPreview>> => {
     const input = {
       clusterId,
       ...selection,
@@ -121,11 +125,10 @@ function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose
       excludeSources,
       dryRun,
       confirm,
-      idempotencyKey: dryRun ? null : idempotencyKey,
+      idempotencyKey,
     };
     const payload = await mutate(removeDocument, input);
-    const { userErrors, run } = payload;
-    return { plan: payload, userErrors, runNumber: run?.databaseId };
+    return { ...payload, plan: hasFailed(payload) ? null : payload };
   };
 }
 
@@ -133,7 +136,7 @@ function findNameToConfirm({ remove }: RemovalPreview, clusterId: string): strin
   return remove.length > confirmationThreshold ? clusterId : undefined;
 }
 
-function describeRemoval({ remove, keep, remaining, warnings }: RemovalPreview) {
+function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
   return (
     <>
       <p>
@@ -142,11 +145,6 @@ function describeRemoval({ remove, keep, remaining, warnings }: RemovalPreview) 
           : 'There are no replicas that can be removed.'}
       </p>
       <Lines items={remove.map(formatGuest)} />
-      {warnings.map((text) => (
-        <p key={text}>
-          <strong>{text}</strong>
-        </p>
-      ))}
       {keep.length > 0 && <p>{pluralize(keep.length, 'replica')} would be kept:</p>}
       <Lines items={keep.map(({ name, node, reason }) => formatReason(name, node, reason))} />
       {remaining.map(({ guests, reason, commands }) => (

@@ -48,9 +48,9 @@ export function StoppedNotice({ template, policy, onResumed }: StoppedNoticeProp
     // Saving replaces the whole policy, which may have changed since the page was loaded.
     const { cluster } = await send(policyDocument, { clusterId });
     const resumed = withoutExcludedName(cluster?.replicationPolicy ?? policy, name);
-    const { userErrors } = await mutate(setPolicyDocument, { clusterId, policy: toInput(toForm(resumed)) });
+    const outcome = await mutate(setPolicyDocument, { clusterId, policy: toInput(toForm(resumed)) });
     await onResumed();
-    return userErrors;
+    return outcome;
   };
   return (
     <div class="notice">

@@ -2,6 +2,7 @@ import type { SelectableTemplate } from '../../../domain/template-selector.ts';
 import { matchesGlob } from '../../../lib/glob.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
+import { plainMessages } from '../../../lib/validation.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from './policy.ts';
 
 export interface PolicyIssue {
@@ -23,7 +24,7 @@ export class InvalidPolicyError extends HubError {
 
 /** Validates a policy and applies the defaults. @throws {InvalidPolicyError} Lists every issue. */
 export function validatePolicy(input: unknown): ReplicationPolicy {
-  const result = replicationPolicySchema.safeParse(input);
+  const result = replicationPolicySchema.safeParse(input, plainMessages);
   if (result.success) return result.data;
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),

@@ -101,7 +101,10 @@ export function listRemaining(
   ];
 }
 
-/** Lists the templates that a removal retires: those that are named or excluded, or that lose all their replicas. */
+/**
+ * Lists the templates that a removal retires: those that are named or excluded, or that lose all their replicas. Naming
+ * a displaced or deleted build does not retire a template whose other build is still replicated.
+ */
 function listRetiredOrigins(
   { templates, policy }: RemainingFacts,
   { sourceVmids = [], deletedSources = [], excluded }: ReplicaSelection,
@@ -118,7 +121,22 @@ function listRetiredOrigins(
     (origin) => !kept.some((other) => isSameTemplate(origin, other)),
   );
   const named = listOrigins((row) => actsAsOriginal(row) && sourceVmids.includes(row.vmid));
-  return [...named, ...deletedSources.map((name) => ({ name })), ...emptied];
+  const inUse = listOrigins(
+    (row) =>
+      actsAsOriginal(row) &&
+      row.state !== 'MISSING' &&
+      !sourceVmids.includes(row.vmid) &&
+      templates.some(
+        (copy) =>
+          isReplica(copy) &&
+          copy.state !== 'ORPHANED' &&
+          copy.sourceVmid === row.vmid &&
+          !selected.has(copy.vmid),
+      ),
+  );
+  return [...named, ...deletedSources.map((name) => ({ name })), ...emptied].filter(
+    (origin) => !inUse.some((other) => isSameTemplate(origin, other)),
+  );
 }
 
 /** Looks up the original by its build ID, because it may have been renamed since the class was created. */

@@ -51,6 +51,11 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
       description: 'Whether the token is currently valid, expired or revoked.',
       resolve: (token, _args, context) => getTokenState(token, context.clock.now()),
     }),
+    isOwn: t.boolean({
+      select: { id: true },
+      description: 'Whether the caller is authenticated with this token.',
+      resolve: ({ id }, _args, { caller }) => id === caller.tokenId,
+    }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     expiresAt: t.expose('expiresAt', {
       type: 'DateTime',

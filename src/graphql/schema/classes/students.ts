@@ -106,5 +106,7 @@ defineMutation('setClassPower', {
   type: SetClassPowerPayload,
   args: inputArgument(SetClassPowerInput, 'The power action and the VMs to apply it to.'),
   description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
+  findFailure: (results) =>
+    results.some(({ outcome }) => outcome === 'FAILED') ? 'PROXMOX_FAILURE' : undefined,
   run: ({ input }, context) => requireService(context, 'classes').setPower(dropNulls(input)),
 });

@@ -46,6 +46,7 @@ defineMutation('scanCluster', {
   args: inputArgument(ScanInput, 'The cluster to scan.'),
   description:
     "Scans a cluster and updates the inventory without starting replication. Scan failures are reported in the cluster's error fields.",
+  findFailure: ({ lastErrorCode }) => lastErrorCode ?? undefined,
   run: async ({ input }, context) => {
     await requireService(context, 'replicator').scan(input.clusterId);
     return readCluster(input.clusterId, context);

@@ -25,7 +25,7 @@ defineMutation('retryReplicationRun', {
   type: RetryPayload,
   args: inputArgument(RetryReplicationRunInput, 'The run to retry.'),
   description:
-    'Starts a new run that retries the failed and cancelled steps and the blocked copies of a finished run.',
+    'Starts a new run that retries the failed and cancelled steps and the blocked copies of a finished run. If the run was already retried, returns that retry while it is unfinished, and retries it otherwise.',
   run: ({ input }, context) =>
     requireService(context, 'jobs').retry(parseId('ReplicationRun', input.id), context.trigger),
 });

@@ -51,6 +51,11 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       nullable: true,
       description: 'When cancellation of the run was requested.',
     }),
+    retryRunId: t.exposeInt('retryRunId', {
+      nullable: true,
+      description:
+        'Database ID of the run that `retryReplicationRun` started for this run. Null if there is none.',
+    }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
     startedAt: t.expose('startedAt', {
       type: 'DateTime',

@@ -158,5 +158,6 @@ defineMutation('testWebhook', {
   args: inputArgument(TestWebhookInput, 'The webhook to test.'),
   description:
     'Sends a signed TEST event, even if the webhook is disabled, and waits up to 5 seconds for the response.',
+  findFailure: ({ delivered }) => (delivered ? undefined : 'DELIVERY_FAILED'),
   run: ({ input }, context) => requireWebhooks(context).test(parseId('Webhook', input.id), context.signal),
 });

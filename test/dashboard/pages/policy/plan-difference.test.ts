@@ -16,12 +16,11 @@ function line(targetNode: string, state: Line['state'], method: string | null = 
     spaceBytes: null,
     trafficBytes: null,
     reason: null,
-    warnings: [],
   };
 }
 
 function plan(lines: Line[], remove: Plan['remove'] = []): Plan {
-  return { clusterId: 'lab', errorMessage: null, warnings: [], lines, remove, keep: [] };
+  return { clusterId: 'lab', errorMessage: null, lines, remove, keep: [] };
 }
 
 it('comparePlans reports the placements and removals that differ between two plans', () => {

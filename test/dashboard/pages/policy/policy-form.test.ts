@@ -44,6 +44,7 @@ const policy: Policy = {
 
 const defaults: Policy = {
   ...policy,
+  mode: 'ALL_NODES',
   templates: { include: null, exclude: { names: [], tags: [], pools: [], vmids: [] } },
   nodes: { include: null, exclude: [] },
   storage: [],
@@ -89,6 +90,23 @@ describe('policy form', () => {
     expect(templates?.include).toEqual(nothing);
     expect(nodes?.include).toEqual([]);
   });
+
+  it('lets the mode decide whether templates are listed, without changing what a policy copies', () => {
+    expect(toInput(toForm({ ...policy, mode: 'ALL_NODES' }))).toEqual(withoutOrigin(policy));
+    expect(toInput({ ...toForm(policy), mode: 'ALL_NODES' }).templates?.include).toBeNull();
+    expect(toInput({ ...toForm(defaults), mode: 'SELECTED' }).templates?.include).toMatchObject({
+      names: [],
+    });
+    for (const saved of [policy, defaults])
+      expect(toInput(toForm({ ...saved, mode: 'ON_DEMAND' })).templates).toEqual(saved.templates);
+  });
+
+  it.each(['0', '1,5', '50 MB', '99999999999', '-99999999999'])(
+    'sends the bandwidth %j as an invalid Int',
+    (text) => {
+      expect(toInput({ ...toForm(policy), bandwidthLimit: text }).bandwidthLimit).toBe(-1);
+    },
+  );
 
   it('does not disable the storage reserve if its value is mistyped', () => {
     expect(toInput({ ...toForm(policy), reservePercent: 'ten' }).reservePercent).toBe(-1);

@@ -46,6 +46,14 @@ test('a list of replicas is about their template only if it leaves none', () => 
   expect(list({ vmids: [201, 202] }, { templates })).toMatchObject(previous);
 });
 
+test("naming a displaced build does not suggest removing the current build's replicas", () => {
+  const displaced = { ...noble, vmid: 101, buildId: 'b2' };
+  const templates = [noble, displaced, copyOf(noble, 201, 'PRESENT'), copyOf(noble, 202, 'OUTDATED')];
+  const builds = [{ buildId: 'b1', family: 'ubuntu' }];
+  expect(list({ sourceVmids: [101] }, { templates, builds })).toEqual([]);
+  expect(list({ deletedSources: ['noble'] }, { templates, builds })).toEqual([]);
+});
+
 test('an original is offered for deletion only if Template Hub built it', () => {
   const builds = [{ buildId: 'b1', family: 'ubuntu' }];
   expect(list({ all: true }, { templates: [noble] })).toEqual([]);

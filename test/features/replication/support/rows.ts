@@ -80,6 +80,7 @@ export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
     progressAt: null,
     advancedAt: null,
     requeuedAt: null,
+    retryRunId: null,
     errorCode: null,
     errorMessage: null,
     cancelRequestedAt: null,

@@ -1,0 +1,38 @@
+/** Assigns the server's errors to the fields of a form, and puts them into the form's own words. */
+import { endSentence } from '../../domain/sentence.ts';
+import type { FieldError } from '../live/outcome.ts';
+
+export interface FormField {
+  /** The field's path in the mutation input, such as `limits.perCluster`. */
+  readonly name: string;
+  readonly label: string;
+  /** What the value must be, in words that follow the label. Replaces every error of the field. */
+  readonly rule?: string;
+}
+
+/** Returns the field that matches the longest part of an error's path, or else the first field below that path. */
+export function findField<Field extends FormField>(
+  { field: path }: FieldError,
+  fields: readonly Field[],
+): Field | undefined {
+  if (!path) return undefined;
+  const dotted = `.${path.join('.')}.`;
+  const matches = fields.filter(({ name }) => dotted.includes(`.${name}.`));
+  const [closest] = matches.toSorted((a, b) => b.name.length - a.name.length);
+  return closest ?? fields.find(({ name }) => name.startsWith(`${path.at(-1)}.`));
+}
+
+/** Returns an error's message with labels in place of the API's keys: "name: is required" becomes "Name is required." */
+export function wordError(error: FieldError, fields: readonly FormField[]): string {
+  const field = findField(error, fields);
+  const [opening = '', key = ''] = /^([\w.]+): /.exec(error.message) ?? [];
+  const startsWithKey = field && key !== '' && `.${error.field?.join('.')}.`.includes(`.${key}.`);
+  const text = field?.rule ?? (startsWithKey ? error.message.slice(opening.length) : error.message);
+  // Only keys such as `keep.days` and `allowFullClones` cannot be ordinary words.
+  const labelled = text.replaceAll(/(?<![\w<"./-])[a-z]+(?:\.[a-z]|[A-Z])[\w.]*\w/g, (word) => {
+    const named = fields.find(({ name }) => name === word);
+    return named ? `“${named.label}”` : word;
+  });
+  const isPredicate = /^(?:must|is|has|cannot|needs|contains|does) /.test(labelled);
+  return field && isPredicate ? endSentence(`${field.label} ${labelled}`) : labelled;
+}

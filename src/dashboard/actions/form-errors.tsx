@@ -1,0 +1,97 @@
+import { useSignal, type Signal } from '@preact/signals';
+import { createContext, type ComponentChildren } from 'preact';
+import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
+import { Lines } from '../components/plan-lines.tsx';
+import { Advice } from '../components/snippet.tsx';
+import type { FieldError, Outcome } from '../live/outcome.ts';
+import { findField, wordError, type FormField } from './field-errors.ts';
+import { ErrorCommands, revealInDialog } from './notices.tsx';
+
+interface RenderedField extends FormField {
+  focus(): void;
+}
+
+interface FormState {
+  readonly errors: readonly FieldError[];
+  /** The fields that are currently rendered. */
+  readonly fields: Signal<readonly RenderedField[]>;
+}
+
+const FormContext = createContext<FormState | undefined>(undefined);
+
+/** Shows each error at the field that it refers to. A `Feedback` among the children shows the others. */
+export function FormErrors({ outcome, children }: { outcome: Outcome; children: ComponentChildren }) {
+  const fields = useSignal<readonly RenderedField[]>([]);
+  return (
+    <FormContext.Provider value={{ errors: outcome.userErrors, fields }}>{children}</FormContext.Provider>
+  );
+}
+
+/** Returns the errors that no field of the enclosing form shows, in the form's words. */
+export function useGeneralErrors(errors: readonly FieldError[]): FieldError[] {
+  const form = useContext(FormContext);
+  const fields = form?.fields.value ?? [];
+  return errors
+    .filter(
+      (error) => !form?.errors.some(({ message }) => message === error.message) || !findField(error, fields),
+    )
+    .map((error) => ({ ...error, message: wordError(error, fields) }));
+}
+
+/** A roster can have an error in every line. */
+const maxOpenErrors = 3;
+
+/** Renders the hint and the errors of a field. */
+export function FieldMessages({ id, hint, name, label, rule }: FormField & { id?: string; hint?: string }) {
+  const form = useContext(FormContext);
+  const element = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    if (!form) return undefined;
+    const own = { name, label, rule, focus: () => focusField(element.current) };
+    form.fields.value = [...form.fields.peek(), own];
+    return () => {
+      form.fields.value = form.fields.peek().filter((field) => field !== own);
+    };
+  }, [name, label, rule]);
+  const fields = form?.fields.value ?? [];
+  const errors = form?.errors.filter((error) => findField(error, fields)?.name === name) ?? [];
+  const messages = [...new Set(errors.map((error) => wordError(error, fields)))];
+  return (
+    <div id={id} class="field-messages" ref={element}>
+      {hint && <small>{hint}</small>}
+      {messages.length > 0 && (
+        <div role="alert" ref={revealInDialog}>
+          {messages.slice(0, maxOpenErrors).map((message) => (
+            <div key={message} class="field-error">
+              <Advice message={message} />
+            </div>
+          ))}
+          <Lines items={messages.slice(maxOpenErrors)} />
+          <ErrorCommands commands={errors.flatMap(({ commands = [] }) => commands)} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function focusField(messages: HTMLElement | null): void {
+  messages?.closest('details')?.setAttribute('open', '');
+  messages?.parentElement?.querySelector<HTMLElement>('input, select, textarea')?.focus();
+}
+
+/** Leads to the fields that have errors, which a long form may have folded away or scrolled out of view. */
+export function InvalidFields() {
+  const form = useContext(FormContext);
+  const invalid = new Set(form?.errors.flatMap((error) => findField(error, form.fields.value) ?? []));
+  if (invalid.size === 0) return null;
+  return (
+    <div class="notice bad actions">
+      Correct:
+      {[...invalid].map((field) => (
+        <button key={field.name} type="button" onClick={field.focus}>
+          {field.label}
+        </button>
+      ))}
+    </div>
+  );
+}

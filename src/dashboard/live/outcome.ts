@@ -1,0 +1,50 @@
+/** The one form in which every request reports what happened. The components in `actions/` display it. */
+
+/** An error that the user can correct, and the path of the input field it refers to. */
+export interface FieldError {
+  readonly field: readonly string[] | null;
+  readonly message: string;
+  /** A `UserErrorCode`, or the code of a `RequestError`. */
+  readonly code?: string;
+  readonly commands?: readonly string[];
+}
+
+export interface Outcome {
+  /** Why the action was refused or has failed. Empty on success. */
+  readonly userErrors: readonly FieldError[];
+  readonly warnings?: readonly string[];
+  /** The database IDs of the runs that the action has started. */
+  readonly runNumbers?: readonly number[];
+  /** Announces a success, if only the response can tell what was done. */
+  readonly message?: string;
+}
+
+export const succeeded: Outcome = { userErrors: [] };
+
+/** Returns the outcome of an action that has failed, or that is refused without a request. */
+export function fail(message: string, field?: string): Outcome {
+  return { userErrors: [{ message, field: field === undefined ? null : [field] }] };
+}
+
+export function hasFailed({ userErrors }: Outcome): boolean {
+  return userErrors.length > 0;
+}
+
+/** Joins the outcomes of the requests of one action, without repeating a message. */
+export function combineOutcomes(...outcomes: readonly Partial<Outcome>[]): Outcome {
+  const errors = outcomes.flatMap(({ userErrors = [] }) => userErrors);
+  return {
+    userErrors: [
+      ...new Map(errors.map((error) => [`${error.field?.join()} ${error.message}`, error])).values(),
+    ],
+    warnings: [...new Set(outcomes.flatMap(({ warnings = [] }) => warnings))],
+    runNumbers: [...new Set(outcomes.flatMap(({ runNumbers = [] }) => runNumbers))],
+    message: outcomes.findLast(({ message }) => message !== undefined)?.message,
+  };
+}
+
+/** Turns the errors of a secondary request into warnings that begin with `introduction`. */
+export function toWarnings({ userErrors, warnings = [], ...rest }: Outcome, introduction: string): Outcome {
+  const messages = userErrors.map(({ message }) => `${introduction} ${message}`);
+  return { ...rest, userErrors: [], warnings: [...warnings, ...messages] };
+}
