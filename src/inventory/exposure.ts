@@ -38,7 +38,10 @@ export function isExposed({ integrityCode }: Partial<Pick<TemplateRow, 'integrit
 }
 
 type ExposureRow = Partial<
-  Pick<TemplateRow, 'editDecision' | 'sourceClusterId' | 'reopenedAt' | 'copiedAt' | 'createdAt'>
+  Pick<
+    TemplateRow,
+    'integrityCode' | 'editDecision' | 'sourceClusterId' | 'reopenedAt' | 'copiedAt' | 'createdAt'
+  >
 >;
 
 /** The maps are keyed by VMID. */
@@ -58,21 +61,24 @@ const exposed = {
 
 /**
  * Reports an exposed replica, if deleting it loses nothing: Template Hub has made it from the disks that its original
- * has now, and nobody has edited it. Status warns of all other exposed copies.
+ * has now, and nobody has edited it. Status warns of all other exposed copies. While the scan cannot tell, the
+ * last result stays, so that an outage does not put the replica back into service in place of its successor.
  */
 export function checkExposure(copy: ObservedTemplate, context: ExposureContext): typeof exposed | undefined {
   const { observation, rows, policyRules = {} } = context;
   const { guests, hidesPools } = observation.access ?? {};
   const source = findDispensableFor(copy, context);
-  if (typeof guests !== 'object' || !source) return undefined;
+  if (!source) return undefined;
   const hasUnknownPool = ({ pool, isPoolUnknown }: ObservedTemplate) =>
     isPoolUnknown || (pool === undefined && hidesPools);
-  if (hasUnknownPool(copy) || hasUnknownPool(source)) return undefined;
+  const isChecked = source.isRead && source.details?.missingDisks;
+  if (typeof guests !== 'object' || !isChecked || hasUnknownPool(copy) || hasUnknownPool(source))
+    return isExposed(rows.get(copy.vmid) ?? {}) ? exposed : undefined;
   const original = locateOriginal({ ...source, observed: source, row: rows.get(source.vmid) }, policyRules);
   return guests.listExcess(copy, original).length > 0 ? exposed : undefined;
 }
 
-/** Returns the original from which a replica can be made again. */
+/** Returns the original from which a replica can be made again, as far as the scan knows. */
 function findDispensableFor(
   { vmid }: ObservedTemplate,
   { lineages, templatesByVmid, rows }: ExposureContext,
@@ -80,11 +86,11 @@ function findDispensableFor(
   const { role, marked, classId, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
   if (role !== 'replica' || !marked || classId !== undefined || sourceReused) return undefined;
   const source = templatesByVmid.get(sourceVmid);
-  if (!source?.isRead || lineages.get(sourceVmid)?.role !== 'original') return undefined;
-  const { generation, missingDisks } = source.details ?? {};
+  if (!source || lineages.get(sourceVmid)?.role !== 'original') return undefined;
+  const { generation = sourceGeneration, missingDisks } = source.details ?? {};
   const { editDecision, copiedAt = null, createdAt } = rows.get(vmid) ?? {};
   const { reopenedAt = null } = rows.get(sourceVmid) ?? {};
   const hasChanged = mayHaveChangedSinceCopy({ reopenedAt }, createdAt && { copiedAt, createdAt });
   const hasSameDisks = sourceGeneration === generation && !hasChanged;
-  return hasSameDisks && missingDisks?.length === 0 && !editDecision ? source : undefined;
+  return hasSameDisks && !missingDisks?.length && !editDecision ? source : undefined;
 }

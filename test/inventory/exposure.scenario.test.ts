@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openLab } from '../features/replication/support/recovery-lab.ts';
 
 const user = 'student@pve';
+const aclFault = { kind: 'refuse', method: 'GET', path: '/access/acl', reason: 'broken' } as const;
 
 async function openSite() {
   const lab = await openLab();
@@ -25,7 +26,6 @@ async function openSite() {
       await lab.run();
       await lab.advance(20_000);
     },
-    listCodes: async () => (await lab.listProblems()).map(({ code }) => code),
   };
 }
 
@@ -87,8 +87,24 @@ test('neither a previous image nor the copies of a deleted original are removed 
 
 test.each([403, 500])('permissions that fail with status %i block no copy', async (status) => {
   const site = await openSite();
-  const fault = { kind: 'refuse', method: 'GET', path: '/access/acl', status, reason: 'broken' } as const;
-  await site.control({ do: 'fault-on', fault });
+  await site.control({ do: 'fault-on', fault: { ...aclFault, status } });
   await site.build('image', { pool: 'gold' });
   await site.expectServed('image');
+});
+
+test('an exposed replica that must stay is not served again while the permissions are unreadable', async () => {
+  const site = await openSite();
+  await site.grant('/pool/gold');
+  await site.build('answers', { pool: 'gold' });
+  const exposed = (await site.resolve('noble', 'pve2')) ?? 0;
+  await site.set(exposed, { protection: '1' });
+  await site.run();
+  await site.leaveGold();
+  await site.settle();
+  const safe = await site.resolve('noble', 'pve2');
+  expect(site.listPool('private')).toContain(safe);
+
+  await site.control({ do: 'fault-on', fault: { ...aclFault, status: 500 } });
+  await site.settle();
+  expect(await site.resolve('noble', 'pve2')).toBe(safe);
 });

@@ -121,6 +121,9 @@ export async function authorizeRemoval(
   if (cause === undefined || cause === 'REQUESTED') return;
   const { clusterId } = step;
   await assertBaseCopyDispensable(context, { clusterId, vmid });
+  // An exposed replica may have no successor, and its original may have gone since the last scan.
+  const where = { clusterId, vmid, integrityCode: 'EXPOSED' } as const;
+  if ((await context.store.prisma.template.count({ where })) > 0) await assertNotLastCopy(context, step);
   const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);
   const reason =
     candidates.length === 0

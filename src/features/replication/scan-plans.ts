@@ -157,12 +157,14 @@ export async function addCopyFacts(
     storages: observation.storages,
     signal,
   });
+  const { access } = await addGuestAccess(client, facts, signal);
   const { listings } = cluster.cache;
   const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
   return {
     observation: await countGuests(client, sized, { listings, signal }),
     policy,
-    facts: await addGuestAccess(client, facts, signal),
+    // A plan that knew less than the scan would replace an exposed replica with another, again and again.
+    facts: { ...facts, access: access === 'unavailable' ? (observation.access?.guests ?? access) : access },
   };
 }
 
