@@ -18,6 +18,7 @@ export const gateTests = {
     'examples/portal.',
     'features/replication/{happy-path,service}.',
     'features/status/headline.',
+    'inventory/stamps/',
     'features/classes/operations/registration.',
     'graphql/schema/templates/{lookups,queries}.',
   ],

@@ -8,6 +8,7 @@ import type { Database } from '../store/database.ts';
  * has read with the other cluster's rows.
  */
 import { preferRecordedBuild } from './earlier-forms.ts';
+import { isBuildOf } from './lineage/build-ids.ts';
 import { mayHaveChangedSinceCopy, type CopyTimes } from './lineage/generation.ts';
 import type { RemoteOrigin } from './lineage/marker.ts';
 import { parseProfile, readProfile, toCandidateFacts, type TemplateProfile } from './lineage/profile.ts';
@@ -131,7 +132,9 @@ export function findLinkedBuildId(
   originals: LinkedOriginals | undefined,
 ): string | undefined {
   const original = findLinkedOriginal(copy, originals);
-  return original?.generations.includes(copy.buildId ?? '') ? (original.buildId ?? undefined) : undefined;
+  return original?.generations.some((id) => isBuildOf(copy.buildId, id))
+    ? (original.buildId ?? undefined)
+    : undefined;
 }
 
 /**

@@ -80,6 +80,25 @@ export interface ObservedGuest {
   failure?: Reason;
 }
 
+/** The creation, conversion or restore from which a template has its content. */
+export interface OriginTask {
+  readonly upid: string;
+  /** In epoch seconds. */
+  readonly startTime: number;
+  readonly action: 'build' | 'restore';
+  /** Whether it ran on the guest's node, and the guest has not left that node since. No other node then has a later one. */
+  readonly isConclusive: boolean;
+}
+
+/** The latest tasks of a guest that matter to its content stamp. Each is undefined if the history has none. */
+export interface TaskTrail {
+  readonly origin?: OriginTask;
+  /** The UPID of its last resize after `origin`. */
+  readonly resize?: string;
+  /** The UPID of its last migration or disk move after `origin`. */
+  readonly relocation?: string;
+}
+
 /** Data derived from a template's configuration. */
 export interface TemplateDetails {
   /** SHA-1 of the configuration file. */
@@ -94,6 +113,12 @@ export interface TemplateDetails {
   diskCreatedAt?: number;
   /** The same for each disk, by configuration key. */
   diskTimes?: Record<string, number>;
+  /** The random ID that Proxmox VE 9.2.33 and later give a guest when they first write its configuration. */
+  uid?: string;
+  /** The tasks of an original or a registered base. Null if the request failed, undefined if it was not sent. */
+  taskTrail?: TaskTrail | null;
+  /** The bytes that each of its VM disks on ZFS occupies, by volume ID. Null and undefined are as for `taskTrail`. */
+  diskUsage?: Record<string, number> | null;
   /** Set by `proveObservation` if the disks differ from the recorded ones only by moves: the UPIDs of those tasks. */
   moves?: string[];
   /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */

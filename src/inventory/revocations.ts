@@ -6,6 +6,7 @@
 import type { RevokedBuild, Template } from '../../prisma/types.ts';
 import { splitNames } from '../proxmox/lenient-schemas.ts';
 import type { Database } from '../store/database.ts';
+import { readStamp } from './stamps/stamp.ts';
 
 export type Build = Pick<Template, 'id' | 'buildId'>;
 
@@ -89,12 +90,26 @@ export function computeRevocationTags(guest: RevocableGuest, stored: RevocationT
   return { wanted, own: stored ? [...wanted, ...guest.tags.filter(isRevocationTag)] : wanted };
 }
 
-type ScannedTemplate = RevocableGuest & Build & Pick<Template, 'versionId' | 'isReplica'>;
+type ScannedTemplate = RevocableGuest &
+  Build &
+  Pick<Template, 'versionId' | 'isReplica'> &
+  Partial<Pick<Template, 'kind' | 'history' | 'discoveredAt' | 'contentStamp'>>;
+
+/**
+ * Returns when a template became a new build although it may have the machine ID of an earlier one, in epoch
+ * milliseconds. Scripts give each build of a container the same MAC address, under any VMID.
+ */
+function findNewBuildTime(template: ScannedTemplate): number | undefined {
+  const { kind, history, discoveredAt } = template;
+  const isBuiltContainer = kind === 'LXC' && history === 'CONVERTED';
+  return readStamp(template)?.reconvertedAt ?? (isBuiltContainer ? discoveredAt?.getTime() : undefined);
+}
 
 /**
  * Returns the time from which a template's build is revoked, if the database has no such revocation or only a later
  * one. There are two kinds of evidence: the template's own revocation tag, or a machine ID equal to that of a revoked
- * original, which shows that the template is a restored backup of that original.
+ * original, which shows that the template is a restored backup of that original. A new conversion has other content, so
+ * an earlier revocation of its machine does not count.
  */
 export function findUnrecordedRevocation(
   template: ScannedTemplate,
@@ -104,7 +119,10 @@ export function findUnrecordedRevocation(
   const stored = rows.find(({ buildId }) => buildId === getBuildKey(template));
   // A guest owner who copies the UUID of another version's build must not cause that build to be revoked.
   const mayBeBackup = machineId !== null && versionId === null && !isReplica;
-  const sources = mayBeBackup ? rows.filter((row) => row.machineId === machineId) : [];
+  const builtAt = findNewBuildTime(template) ?? -Infinity;
+  const sources = mayBeBackup
+    ? rows.filter((row) => row.machineId === machineId && Number(row.revokedFrom) > builtAt)
+    : [];
   const from = findEarliest([readRevocationTag(template, stored), ...sources.map((row) => row.revokedFrom)]);
   return from && !(stored && isRevoked(stored, from.getTime())) ? from : undefined;
 }
@@ -135,6 +153,16 @@ export async function recordRevocations(database: Database, clusterId: string, n
   });
   for (const template of templates) {
     const buildId = getBuildKey(template);
+    const { reconvertedAt } = readStamp(template) ?? {};
+    // A guest that was converted again in place still has the tag of its old content, which must stop counting.
+    if (
+      reconvertedAt !== undefined &&
+      !rows.has(buildId) &&
+      splitNames(template.tags).some(isRevocationTag)
+    ) {
+      const create = { buildId, revokedFrom: null, unrevokedAt: new Date(reconvertedAt) };
+      rows.set(buildId, await database.revokedBuild.upsert({ where: { buildId }, create, update: {} }));
+    }
     const from = findUnrecordedRevocation({ ...template, tags: splitNames(template.tags) }, [
       ...rows.values(),
     ]);

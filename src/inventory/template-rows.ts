@@ -22,23 +22,25 @@ export function whereInCluster({ id, host }: ClusterKey) {
   return { OR: [{ clusterId: id }, { clusterId: null, clusterIp: host }] };
 }
 
+const trackedColumns = {
+  vmid: true,
+  node: true,
+  isReplica: true,
+  configDigest: true,
+  integrity: true,
+  integrityCode: true,
+  diskCreatedAt: true,
+  contentStamp: true,
+} as const;
+
 /** Reads the templates whose existence a scan must check, which are all templates not marked MISSING. */
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,
-): Promise<
-  Pick<TemplateRow, 'vmid' | 'isReplica' | 'configDigest' | 'integrity' | 'integrityCode' | 'diskCreatedAt'>[]
-> {
+): Promise<Pick<TemplateRow, keyof typeof trackedColumns>[]> {
   return database.template.findMany({
     where: { ...whereInCluster(cluster), state: { not: 'MISSING' } },
-    select: {
-      vmid: true,
-      isReplica: true,
-      configDigest: true,
-      integrity: true,
-      integrityCode: true,
-      diskCreatedAt: true,
-    },
+    select: trackedColumns,
     distinct: 'vmid',
     orderBy: { vmid: 'asc' },
   });

@@ -38,6 +38,8 @@ export function describeCluster(cluster: Cluster) {
       /** `images` or `rootdir` for a guest's volume, and `import`, `iso` or `vztmpl` for a file. */
       content: volume.content,
       image: volume.image,
+      /** What a linked clone gets, if that is not the volume's present state. */
+      snapshot: volume.snapshot,
       /** Set if the disk, or the disk that it was copied from, was booted with a cloud-init seed. */
       seeded: volume.system?.seeded,
       parent: volume.parent,

@@ -68,7 +68,7 @@ test('a task starts one scan, however long it stays in the list', async () => {
   expect(cluster.countScans() - before).toBe(2);
 });
 
-test('a clone of an original, its deletion and our own task on an original start no scan', async () => {
+test('a clone of an original and its deletion start no scan', async () => {
   const cluster = await openFollowedCluster();
   const { client, installation } = cluster;
   const address = { kind: 'qemu', node: 'pve1', vmid: original.vmid } as const;
@@ -76,9 +76,6 @@ test('a clone of an original, its deletion and our own task on an original start
   await installation.waitFor(cloneGuest(client, address, { newid: 500, full: false }));
   await cluster.wait(20 * second);
   await cluster.change({ do: 'remove-guest', vmid: 500, task: true });
-  const now = Math.floor(cluster.clock.now() / second);
-  const task = { node: 'pve1', type: 'qmtemplate', id: String(original.vmid), user: 'hub@pve!hub' };
-  await cluster.change({ do: 'add-task', task: { ...task, startTime: now, endTime: now, exitStatus: 'OK' } });
   await cluster.wait(40 * second);
   expect(cluster.countScans()).toBe(before);
 });

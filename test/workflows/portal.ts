@@ -44,22 +44,6 @@ async function makeBase(
   return base;
 }
 
-/** Makes a base again with a disk of 64 MiB and 768 MiB of memory, and registers it under the same VMID and name. */
-async function rebuildLarger(
-  admin: Administrator,
-  base: GuestAddress,
-  { classId, label }: { classId: number; label: string },
-): Promise<void> {
-  const source = await admin.resolve(originalName, base.node);
-  await admin.delete(base);
-  await admin.makeFullClone(source, baseName, base.vmid);
-  await admin.edit(base, { memory: '768' });
-  await admin.resize(base, 64);
-  await admin.lab.writeLabel(base, label);
-  await admin.convert(base);
-  await registerBase(admin, { classId, vmid: base.vmid, sourceVmid: source.vmid });
-}
-
 function lookUpBase(lab: Lab, { vmid }: GuestAddress, node: string): Promise<number | undefined> {
   return lookUp(lab, { vmid, name: lab.namePrefix + baseName }, node);
 }
@@ -161,12 +145,12 @@ function waitForCopies(
 }
 
 /**
- * A term in which the base is changed, and the portal repeats its call only after a rebuild. The students take turns
+ * A term in which the base is changed, and the portal does not repeat its call. The students take turns
  * with one VMID, which leaves the class enough for an old and a new copy on each node.
  */
 async function teachWithChanges(admin: Administrator, { original, baseVmid }: Course): Promise<void> {
   const { lab } = admin;
-  let label = `${lab.namePrefix}summer`;
+  const label = `${lab.namePrefix}summer`;
   const studentVmid = baseVmid + 1;
   const { databaseId } = await createClass(admin, {
     name: className,
@@ -179,8 +163,8 @@ async function teachWithChanges(admin: Administrator, { original, baseVmid }: Co
     ok(vmid, `${node} is offered no base`);
     return { ...made, node, vmid };
   };
-  const expectStudents = async (hardware: string, { oldCopies }: { oldCopies: number }) => {
-    await waitForCopies(admin, made, { hardware, copies: lab.nodes.length - 1 + oldCopies });
+  const expectStudents = async (hardware: string, { extraCopies }: { extraCopies: number }) => {
+    await waitForCopies(admin, made, { hardware, copies: lab.nodes.length - 1 + extraCopies });
     for (const node of lab.nodes) {
       const student = await admin.makeLinkedClone(await findOffered(node), 'student', studentVmid);
       await expectLabel(lab, [student], label);
@@ -192,18 +176,13 @@ async function teachWithChanges(admin: Administrator, { original, baseVmid }: Co
   // On a directory, Proxmox can resize only a template that was migrated.
   const base = await admin.migrate(made, lab.nodes[0]);
   await admin.edit(base, { memory: '768' });
-  await expectStudents('768, 32M', { oldCopies: 0 });
-  // On ZFS, a resize does not reach linked clones on the base's own node, so the documents advise a rebuild.
-  const isRebuilt = await usesZfs(lab);
-  if (isRebuilt) {
-    label = `${lab.namePrefix}rebuilt`;
-    await rebuildLarger(admin, base, { classId: databaseId, label });
-  } else await admin.resize(base, 64);
-  // A rebuild replaces all copies, while a resize leaves one.
-  const oldCopies = isRebuilt ? 0 : 1;
-  await expectStudents('768, 64M', { oldCopies });
+  await expectStudents('768, 32M', { extraCopies: 0 });
+  await admin.resize(base, 64);
+  // One copy keeps the earlier disk. On ZFS, the base's own node needs a copy too.
+  const extraCopies = (await usesZfs(lab)) ? 2 : 1;
+  await expectStudents('768, 64M', { extraCopies });
   await admin.delete(await findOffered(lab.nodes[1]));
-  await expectStudents('768, 64M', { oldCopies });
+  await expectStudents('768, 64M', { extraCopies });
 
   await mutate(admin, `deleteClass(input: { classId: ${databaseId}, confirm: "${className}" })`, '', {});
   await admin.delete(base);

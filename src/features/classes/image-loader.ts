@@ -63,7 +63,11 @@ export function describeBases(
       name: row.name,
       generation: row.generation ?? undefined,
       image,
-      reach: nodes.filter((node) => !findCloneBlocker(row, node, availability)),
+      // The standing order gives the node of a stale base a copy, so that all students get the same disk.
+      reach:
+        row.replicate && row.hasStaleBase
+          ? []
+          : nodes.filter((node) => !findCloneBlocker(row, node, availability)),
       copiedAt: row.copiedAt?.getTime(),
       // A copy stays for the clients that clone it.
       removable: step !== undefined && !row.isBaseCopy && image.kind !== 'BASE',

@@ -5,6 +5,7 @@ import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { formatProfile, readProfile } from '../../inventory/lineage/profile.ts';
 import { describeLinkedOriginal, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
 import { unreplacedColumns } from '../../inventory/previous-images.ts';
+import { toStampColumns } from '../../inventory/stamps/stamp.ts';
 import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
 import {
   formatAdvice,
@@ -200,6 +201,7 @@ async function saveTemplate(
     mayBeNewer: false,
     replicate: false,
     versionId: null,
+    ...toStampColumns(undefined),
     ...freshCopyColumns,
     ...unreplacedColumns,
     discoveredAt: now,

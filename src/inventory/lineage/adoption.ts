@@ -6,15 +6,16 @@
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { isBuildOf } from './build-ids.ts';
 import { parseProfile, readProfile, type ProfileRow, type TemplateProfile } from './profile.ts';
 
 /**
  * Returns whether a template is a former replica that was adopted in place of a lost original. It has kept that
- * original's build ID, whereas the build ID of any other original equals its own generation.
+ * original's build ID, whereas the build ID of any other original comes from its own generation.
  */
 export function isAdoptedOriginal(row: RoleColumns & Pick<TemplateRow, 'buildId' | 'generation'>): boolean {
   if (getTemplateRole(row) !== 'original') return false;
-  return row.buildId !== null && row.generation !== null && row.buildId !== row.generation;
+  return row.buildId !== null && row.generation !== null && !isBuildOf(row.buildId, row.generation);
 }
 
 /** Returns the token of an `original` marker. The marker no longer applies once the guest's disks change. */

@@ -1,7 +1,10 @@
 import type { Database } from '../../store/database.ts';
 import { findLinkedBuildId } from '../link-originals.ts';
 import type { ClusterObservation, LinkedOriginals, ObservedTemplate } from '../observation.ts';
+import type { ContentStamp } from '../stamps/stamp.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import { deriveBuildId } from './build-ids.ts';
+import { mayHaveChangedSinceCopy } from './generation.ts';
 import type { Lineage } from './lineage.ts';
 import { unknownGeneration } from './marker.ts';
 import { isSameBase } from './profile.ts';
@@ -11,6 +14,8 @@ interface BuildContext {
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   rows: ReadonlyMap<number, Pick<TemplateRow, 'buildId' | 'generation'> & Partial<TemplateRow>>;
   lineages: ReadonlyMap<number, Lineage>;
+  /** The stamps after the scan. */
+  stamps?: ReadonlyMap<number, ContentStamp>;
   /** See `readLinkedBuildIds`. */
   linkedBuildIds?: ReadonlySet<string | null>;
   originals?: LinkedOriginals;
@@ -21,7 +26,7 @@ const maxDepth = 4;
 
 /**
  * Returns the ID of a template's disk content, or undefined if it is unknown. An original's build ID starts
- * as its generation, and every copy inherits it. A copy keeps its build ID whatever happens to its source.
+ * as its generation (see `build-ids.ts`), and every copy inherits it. A copy keeps its build ID whatever happens to its source.
  */
 export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): string | undefined {
   const details = context.templatesByVmid.get(vmid)?.details;
@@ -34,6 +39,8 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   const stored = (isRecorded ? row?.buildId : undefined) ?? undefined;
   const marked = lineage?.marked ? details?.marker?.build : undefined;
   if (lineage === undefined || (lineage.role === 'original' && !lineage.origin)) {
+    const reconvertedAt = context.stamps?.get(vmid)?.reconvertedAt;
+    if (generation && reconvertedAt !== undefined) return deriveBuildId(generation, reconvertedAt);
     const linked = details?.equivalentGenerations?.find((id) => context.linkedBuildIds?.has(id));
     return marked ?? stored ?? linked ?? generation;
   }
@@ -50,7 +57,11 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   // Ignore a stored build ID that equals the copy's own generation. It dates from when the guest was recorded as an
   // original, before it was adopted as a copy.
   const kept = stored === generation ? undefined : stored;
-  const buildId = inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
+  // Its source may have been converted again, and then has another build under the same generation.
+  const times = row?.createdAt && { copiedAt: row.copiedAt ?? null, createdAt: row.createdAt };
+  const { reopenedAt = null } = context.rows.get(sourceVmid ?? 0) ?? {};
+  const own = mayHaveChangedSinceCopy({ reopenedAt }, times) ? kept : undefined;
+  const buildId = own ?? inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
   return (origin && findLinkedBuildId({ origin, buildId }, context.originals)) ?? buildId;
 }
 

@@ -117,6 +117,16 @@ export function readBuildTime(options: Readonly<Record<string, string>>): number
   return seconds === undefined ? undefined : Number(seconds) * 1000;
 }
 
+/** Returns the guest's `uid`, if its configuration has one. */
+export function readUid(options: Readonly<Record<string, string>>): string | undefined {
+  return matchGroup(options['meta'], /(?:^|,)uid=([^,]+)/);
+}
+
+/** Returns the part of a volume ID that conversion to a template does not change, such as `100-disk-0.qcow2`. */
+export function toVolumeName(volume = ''): string {
+  return volume.replace(/^.*[:/](?:(?:base|basevol|vm|subvol)-)?/, '');
+}
+
 /**
  * Lists a container's MAC addresses. Containers have no UUID, and their clones inherit the creation time that
  * newer ones have, so they are identified by their MAC addresses, which do not change during migration.

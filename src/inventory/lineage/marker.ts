@@ -215,3 +215,8 @@ function parseLine(line: string): Marker[] {
 function checksum(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 8);
 }
+
+/** Returns whether a marker is that of a copy. People edit a registered class base as they do an original. */
+export function marksCopy(marker: Marker | undefined): boolean {
+  return marker !== undefined && marker.kind !== 'original' && marker.token !== registeredToken;
+}

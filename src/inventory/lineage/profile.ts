@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { TemplateHistory, type Integrity } from '../../../prisma/types.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ObservedTemplate, TemplateDetails } from '../observation.ts';
+import { isOtherGuest } from '../stamps/stamp.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import { isDataDisk, listStorageNames } from './generation.ts';
 
@@ -65,7 +66,7 @@ export const profileColumns = {
   sourceProfile: true,
 } as const;
 
-type GuestColumns = Partial<Pick<TemplateRow, 'generation' | 'identity' | 'history'>>;
+type GuestColumns = Partial<Pick<TemplateRow, 'generation' | 'identity' | 'history' | 'contentStamp'>>;
 
 export type ProfileRow = Pick<TemplateRow, 'vmid' | 'name'> &
   Partial<Pick<TemplateRow, keyof typeof profileColumns>> &
@@ -136,10 +137,13 @@ export function toProfile(
 
 /** Returns whether a scan has found a new template: its VMID has no row, or the row describes a different guest. */
 export function isNewlyDiscovered(
-  { details, history, mayBeBackup }: Pick<ObservedTemplate, 'details' | 'history' | 'mayBeBackup'>,
-  row: GuestColumns | undefined,
+  template: Partial<Pick<ObservedTemplate, 'kind' | 'details' | 'history' | 'mayBeBackup'>>,
+  row: (GuestColumns & { isClassTemplate?: boolean }) | undefined,
 ): boolean {
+  const { details, history, mayBeBackup } = template;
   if (row === undefined || mayBeBackup) return true;
+  // A base that looks as before stays registered, so it keeps its standing order and counts as changed in place.
+  if (!row.isClassTemplate && isOtherGuest(template, row)) return true;
   // If the storage reports no creation times, only the task history may show a restore under the same VMID.
   if (history === 'RESTORED' && row.history && row.history !== 'RESTORED') return true;
   if (details === undefined || !row.generation || row.generation === details.generation) return false;

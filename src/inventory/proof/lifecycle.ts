@@ -6,7 +6,13 @@ import type { TemplateHistory } from '../../../prisma/types.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { hasSucceeded, listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { listOnlineNodes, type ClusterObservation, type ObservedTemplate } from '../observation.ts';
+import { isDiskMove, isMigration, isResize } from '../../proxmox/tasks/task-types.ts';
+import {
+  listOnlineNodes,
+  type ClusterObservation,
+  type ObservedTemplate,
+  type TaskTrail,
+} from '../observation.ts';
 
 type Task = Pick<TaskStatus, 'node' | 'type' | 'startTime' | 'running' | 'exitStatus'>;
 
@@ -72,6 +78,38 @@ function listEvents(tasks: readonly Task[]) {
     .filter((task) => actions.has(task.type) && (task.running || hasSucceeded(task)))
     .toSorted((a, b) => b.startTime - a.startTime)
     .map(({ node, type }) => ({ node, action: actions.get(type) }));
+}
+
+/** Returns the last thing that has happened to a VMID. */
+export function findLastEvent(tasks: readonly Task[]) {
+  return listEvents(tasks)[0]?.action;
+}
+
+/**
+ * Follows the tasks of a VMID back to the origin of its present guest, which is on `node`. A running build or move
+ * counts, because a scan can see its effect already.
+ */
+export function traceTasks(node: string, tasks: readonly (Task & { upid: string })[]): TaskTrail {
+  const isBuild = ({ type }: Task) => actions.get(type) === 'build';
+  const isRelocation = ({ type }: Task) => isMigration(type) || isDiskMove(type);
+  const counted = tasks.filter((task) =>
+    task.running ? isBuild(task) || isRelocation(task) : hasSucceeded(task),
+  );
+  // Two nodes' tasks have no order within a second, but a VMID must be free before another node can use it.
+  const isSuperseded = (task: Task) =>
+    isDestruction(task.type) &&
+    counted.some((other) => isBuild(other) && other.node !== task.node && other.startTime === task.startTime);
+  const sorted = counted.filter((task) => !isSuperseded(task)).toSorted((a, b) => b.startTime - a.startTime);
+  const first = sorted.find(({ type }) => isLifecycleChange(type));
+  const later = first ? sorted.slice(0, sorted.indexOf(first)) : sorted;
+  const trail = {
+    resize: later.find(({ type }) => isResize(type))?.upid,
+    relocation: later.find(isRelocation)?.upid,
+  };
+  const action = first && actions.get(first.type);
+  if (!first || (action !== 'build' && action !== 'restore')) return trail;
+  const isConclusive = first.node === node && !later.some(({ type }) => isMigration(type));
+  return { ...trail, origin: { upid: first.upid, startTime: first.startTime, action, isConclusive } };
 }
 
 /**

@@ -47,6 +47,7 @@ export const evidenceColumns = {
   identity: true,
   diskBytes: true,
   diskCreatedAt: true,
+  contentStamp: true,
   history: true,
   buildId: true,
   imported: true,

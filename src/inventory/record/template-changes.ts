@@ -15,6 +15,7 @@ import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.t
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { toDeadlineColumns } from '../previous-images.ts';
+import { hasMissedRebuild, readStamp, toStampColumns } from '../stamps/stamp.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { toVerdictColumns } from '../trust/verdict.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
@@ -27,6 +28,7 @@ import {
   type ScannedColumns,
 } from './columns.ts';
 import { toComparedSettings } from './link-copies.ts';
+import { renewStamps } from './stamps.ts';
 import { listStateChanges } from './state-changes.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
@@ -107,6 +109,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     originals: observation.originals,
     policyRules: input.policyRules,
   });
+  const stamps = renewStamps(templates, { observation, rows: primaryRows, lineages });
   const scanned = { templatesByVmid, gone, existingRows, at: observation.at };
   const scan = { ...context, rows: existingRows, lineages };
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
@@ -127,10 +130,12 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         templatesByVmid,
         rows: existingRows,
         lineages,
+        stamps,
         linkedBuildIds,
         originals: observation.originals,
       }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
+      ...toStampColumns(stamps.get(template.vmid)),
       ...toDeadlineColumns(state, row, { at: observation.at, days: input.policyRules?.keepPreviousDays }),
       ...toReplacedColumns(lineage, row, observation.at),
       ...toDriftColumns(template, scan),
@@ -165,6 +170,7 @@ function countsAsReopened(
   { rows, templatesByVmid }: ReconcileInput & RowContext,
 ): boolean {
   if (hasNewDisk(template, row) || outdatesLegacyReplicas(template, row, rows)) return true;
+  if (hasMissedRebuild(template, row, rows)) return true;
   // Drift detection reports a changed disk only on a copy that it can recognize.
   if (row.isBaseCopy && isRowStale(row, templatesByVmid)) return true;
   return hasOtherContent(row, templatesByVmid) && needsChangeTime(row, rows);
@@ -376,7 +382,9 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
   if (row.state === 'MISSING') changes.push({ ...base, kind: 'REAPPEARED' });
   if (row.node !== null && row.node !== node) changes.push({ ...base, kind: 'MOVED', fromNode: row.node });
   if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${getProxmoxName(row)}` });
-  if (row.generation !== null && row.generation !== generation) changes.push({ ...base, kind: 'REBUILT' });
+  const isReconverted = Number(readStamp(columns)?.reconvertedAt) > (readStamp(row)?.reconvertedAt ?? 0);
+  if (isReconverted || (row.generation !== null && row.generation !== generation))
+    changes.push({ ...base, kind: 'REBUILT' });
   return [...changes, ...listStateChanges(row, columns).map((change) => ({ ...base, ...change }))];
 }
 

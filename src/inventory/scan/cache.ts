@@ -1,5 +1,6 @@
 import { pack } from '../../lib/pack.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import type { TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import type { ObservedAccess, TemplateDetails } from '../observation.ts';
 import { VolumeListings } from './schedule.ts';
 
@@ -41,8 +42,8 @@ export interface TemplateCache {
    * a change has been detected since.
    */
   lastScan?: ScanSummary;
-  /** The UPIDs of the tasks that `detectChange` has handled, for as long as the cluster lists them. */
-  seenTasks: ReadonlySet<string>;
+  /** The finished tasks in the cluster's list when `detectChange` last handled it. */
+  seenTasks?: readonly TaskStatus[];
   /** The number of scans in progress. While it is above 0, neither the timer nor change detection starts a scan. */
   activeScans: number;
   listings: VolumeListings;
@@ -75,7 +76,6 @@ export interface TemplateCache {
 export function createTemplateCache(): TemplateCache {
   return {
     guests: new GuestCache(),
-    seenTasks: new Set(),
     activeScans: 0,
     listings: new VolumeListings(),
     contradictions: new Set(),

@@ -12,6 +12,7 @@ import {
   isCopiedDisk,
   listEquivalentGenerations,
   readBuildTime,
+  readUid,
 } from '../lineage/generation.ts';
 import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
@@ -115,6 +116,7 @@ export function toTemplateDetails(
     generation: fingerprintGeneration(kind, config),
     equivalentGenerations: listEquivalentGenerations(kind, config),
     identity: fingerprintIdentity(config.options),
+    uid: readUid(config.options),
     description: config.description ?? '',
     assignedName: readNameNote(vmid, config) === undefined ? undefined : config.name,
     marker: parseMarker(config.description, vmid),

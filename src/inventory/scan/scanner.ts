@@ -13,6 +13,8 @@ import type {
   ObservedTemplate,
   TemplateDetails,
 } from '../observation.ts';
+import { readStamp } from '../stamps/stamp.ts';
+import { hasOtherUsage } from '../stamps/volumes.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { confirmAbsentGuests, describeIncompleteList } from './absent-guests.ts';
 import { expirePoolChanges, type TemplateCache } from './cache.ts';
@@ -22,13 +24,14 @@ import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
+import { addStampReadings } from './stamps.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 import { summarizeScan } from './watch.ts';
 
 /** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate extends Partial<
-  Pick<TemplateRow, 'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt'>
+  Pick<TemplateRow, 'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt' | 'node' | 'contentStamp'>
 > {
   vmid: number;
   /** The recorded digest of the configuration. Null after a step has created or changed the template. */
@@ -52,7 +55,7 @@ export interface ObserveOptions {
 
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
- * that is new, changed or no longer listed, and one for each storage of those templates.
+ * that is new, changed or no longer listed, and one for each storage of those templates (see also `stamps.ts`).
  * Lists the guests again if one changes meanwhile (see `repetition.ts`).
  * Occasionally also repeats the reads (see `schedule.ts`) and requests each node's version. An unreachable cluster is
  * reported in the result; the promise rejects only if the scan is aborted.
@@ -82,7 +85,8 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
       const { result, conflicts } = await repeatUntilStable(runPass, cache.conflicts);
       cache.conflicts = conflicts;
       if (!('guestReads' in result)) return reportUnreachable(result.failure);
-      const observation = await checkTemplateVolumes(assembleObservation(result), options);
+      const checked = await checkTemplateVolumes(assembleObservation(result), options);
+      const observation = await addStampReadings(checked, options);
       cache.lastScan = summarizeScan(result.resources, observation);
       const withLocks = await checkLocks(observation, options);
       return { ...(await checkStoragePlugins(withLocks, options)), trust: options.trust };
@@ -112,16 +116,17 @@ function expireChanged({ known, cache }: ObserveOptions): void {
   cache.contradictions = new Set(contradictions.map(toContradictionKey));
 }
 
-function toContradictionKey({ vmid, integrity, diskCreatedAt }: TrackedTemplate): string {
-  return JSON.stringify([vmid, integrity, diskCreatedAt]);
+function toContradictionKey({ vmid, integrity, diskCreatedAt, contentStamp }: TrackedTemplate): string {
+  return JSON.stringify([vmid, integrity, diskCreatedAt, contentStamp]);
 }
 
 /** Returns whether a row contradicts the cached volume check, as it does after a newer check by another process. */
 function contradictsVolumeCheck(
-  { integrity, diskCreatedAt }: TrackedTemplate,
+  { integrity, diskCreatedAt, contentStamp }: TrackedTemplate,
   details?: TemplateDetails,
 ): boolean {
   if (integrity === undefined || !details?.missingDisks) return false;
+  if (hasOtherUsage(details, readStamp({ contentStamp })?.volumes ?? [])) return true;
   const isDamaged = details.missingDisks.length > 0;
   if (isDamaged !== (integrity === 'DISK_MISSING')) return true;
   return (diskCreatedAt?.getTime() ?? 0) > (details.diskCreatedAt ?? Infinity);

@@ -7,7 +7,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { readStorageNodes } from '../cluster-facts.ts';
-import { isCopiedDisk } from '../lineage/generation.ts';
+import { isCopiedDisk, toVolumeName } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { isDestruction } from '../proof/lifecycle.ts';
 import type { TemplateCache } from './cache.ts';
@@ -35,7 +35,7 @@ interface ExpiryInput {
   interval: ScanInterval;
 }
 
-/** Discards the cached volume checks that are due, so that `checkTemplateVolumes` repeats them. */
+/** Discards the cached volume checks that are due, and the readings for content stamps, so that the scan repeats them. */
 export function expireVolumeChecks(cache: TemplateCache, { guests, storages, interval }: ExpiryInput): void {
   const reachable = storages.map(({ node, storage }) => `${node}/${storage}`);
   const lost = cache.listings.listLost(reachable);
@@ -47,10 +47,16 @@ export function expireVolumeChecks(cache: TemplateCache, { guests, storages, int
     if (!cached?.details) continue;
     const { details } = cached;
     const isDue = details.disks.some((disk) => isCopiedDisk(disk) && due.has(`${node}/${disk.storage}`));
-    if (isDue || (mayRetry && details.missingDisks === null))
+    const repeatsCheck = isDue || (mayRetry && details.missingDisks === null);
+    if (repeatsCheck || (mayRetry && (details.taskTrail === null || details.diskUsage === null)))
       cache.guests.set(vmid, {
         ...cached,
-        details: { ...details, missingDisks: undefined, diskCreatedAt: undefined, diskTimes: undefined },
+        details: {
+          ...details,
+          ...(repeatsCheck && { missingDisks: undefined, diskCreatedAt: undefined, diskTimes: undefined }),
+          taskTrail: undefined,
+          diskUsage: undefined,
+        },
       });
     // People empty a storage before they remove it, so the cached configuration may name disks that have since moved.
     if (details.disks.some(({ storage }) => lost.has(`${node}/${storage}`))) cache.guests.expire([vmid]);
@@ -214,13 +220,6 @@ function listVolumes(
     );
   listings.set(key, listing);
   return listing;
-}
-
-/**
- * Returns the part of a volume ID that conversion to a template does not change, such as `100-disk-0.qcow2`.
- */
-function toVolumeName(volume = ''): string {
-  return volume.replace(/^.*[:/](?:(?:base|basevol|vm|subvol)-)?/, '');
 }
 
 /** Asks Proxmox now whether a disk of one template is certain to be missing. Returns false if that is unknown. */

@@ -5,12 +5,13 @@ import { listTemplateResources, type ClusterResources } from '../../proxmox/endp
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { hasSucceeded, listClusterTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { parseUpid } from '../../proxmox/tasks/upid.ts';
+import { isResize } from '../../proxmox/tasks/task-types.ts';
 import { isIncompleteName } from '../lineage/incomplete-name.ts';
-import { registeredToken, type Marker } from '../lineage/marker.ts';
+import { marksCopy } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { isLifecycleChange } from '../proof/lifecycle.ts';
 import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
+import { listNewTasks } from './new-tasks.ts';
 
 /**
  * Hashes the parts of the resource list whose change requires a scan. Ignores usage figures, guests that are not
@@ -39,10 +40,7 @@ export function summarizeScan(
   resources: ClusterResources,
   { templates, gone }: ClusterObservation,
 ): ScanSummary {
-  // People edit a registered class base as they do an original.
-  const isCopy = (marker?: Marker) =>
-    marker && marker.kind !== 'original' && marker.token !== registeredToken;
-  const copies = new Set(templates.flatMap(({ vmid, details }) => (isCopy(details?.marker) ? vmid : [])));
+  const copies = new Set(templates.flatMap(({ vmid, details }) => (marksCopy(details?.marker) ? vmid : [])));
   const originals = templates.flatMap(({ kind, node, vmid, isRead, details }) =>
     isRead && details && !copies.has(vmid) ? { kind, node, vmid, digest: details.digest } : [],
   );
@@ -59,41 +57,21 @@ export function summarizeScan(
   };
 }
 
-/** A successful task that has created, converted, restored or destroyed a guest. */
-export interface RebuildTask {
-  readonly upid: string;
-  readonly vmid: number;
-  /** Whether Template Hub's own user or token started it. */
-  readonly isOwn: boolean;
-}
-
-/** Selects the tasks that can be part of a rebuild. A clone is not among them, because it is listed under its source. */
-export function selectRebuildTasks(
-  tasks: readonly Pick<TaskStatus, 'upid' | 'exitStatus'>[],
-  account: string | undefined,
-): RebuildTask[] {
-  return tasks.filter(hasSucceeded).flatMap(({ upid }) => {
-    // Only the UPID always includes the token ID.
-    const { type, id, user } = parseUpid(upid);
-    if (!isLifecycleChange(type)) return [];
-    return { upid, vmid: Number(id), isOwn: user.toLowerCase() === account?.toLowerCase() };
-  });
-}
-
 /**
- * Returns the rebuild tasks that no earlier poll has handled. They are recognized by UPID, because the nodes' clocks
- * may differ from ours. After a start, old tasks can therefore cause one needless scan.
+ * Lists the VMIDs of the guests that some tasks have created, converted, restored, destroyed or resized. A clone does
+ * not count, because its task is listed under its source.
  */
-function takeNewTasks(cache: TemplateCache, tasks: readonly RebuildTask[]): RebuildTask[] {
-  const added = tasks.filter(({ upid }) => !cache.seenTasks.has(upid));
-  cache.seenTasks = new Set(tasks.map(({ upid }) => upid));
-  return added;
+export function listChangedVmids(tasks: readonly Pick<TaskStatus, 'type' | 'id' | 'exitStatus'>[]): number[] {
+  return tasks
+    .filter((task) => hasSucceeded(task) && (isLifecycleChange(task.type) || isResize(task.type)))
+    .map(({ id }) => Number(id));
 }
 
 /**
  * Returns whether a cluster differs from its last scan, or has had no successful scan. It fetches:
  * 1. The resource list, which shows neither most edits nor a quick rebuild with the same VMID, name and size.
- * 2. The task list, which shows such a rebuild. It is only a hint, because it is short and needs a privilege.
+ * 2. The task list, which shows such a rebuild. It is only a hint, because it needs a privilege. After a start, its old
+ *    tasks can cause one needless scan.
  * 3. The configuration of one original.
  *
  * @param options.pollIndex - Selects the original. Consecutive numbers select each in turn.
@@ -113,24 +91,42 @@ export async function detectChange(
     fingerprintResources(resources, last.gone) !== last.resources ||
     last.vmids.some((vmid) => !listed.has(vmid));
 
-  // A scan that has started meanwhile may already have used the cache, so the tasks are left for the next poll.
-  const newTasks =
-    tasks && cache.activeScans === 0 ? takeNewTasks(cache, selectRebuildTasks(tasks, client.account)) : [];
-  const rebuilt = newTasks.filter(({ vmid, isOwn }) => !isOwn && last.possibleOriginals.includes(vmid));
-  if (rebuilt.length > 0) {
-    requireScan(cache, rebuilt);
-    return true;
-  }
+  if (tasks && (await expireChangedOriginals(client, { cache, last, tasks, signal }))) return true;
 
-  // Our own tasks start no scan. A script may share our account, however, so their original is read out of turn.
-  const touched = last.originals.filter(({ vmid }) => newTasks.some((task) => task.vmid === vmid));
-  const original = touched[0] ?? last.originals[pollIndex % last.originals.length];
+  const original = last.originals[pollIndex % last.originals.length];
   if (original === undefined) return isListChanged;
   // A failed read can be ignored: a deleted template is detected through the list, and scans report unreadable ones.
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));
   if (config === undefined || config.digest === original.digest) return isListChanged;
-  requireScan(cache, [original, ...touched]);
+  requireScan(cache, [original]);
   return true;
+}
+
+interface TaskPoll {
+  readonly cache: TemplateCache;
+  readonly last: ScanSummary;
+  readonly tasks: readonly TaskStatus[];
+  readonly signal?: AbortSignal;
+}
+
+/** Requires a scan of the originals that new tasks have changed, and returns whether there are any. */
+async function expireChangedOriginals(
+  client: ProxmoxClient,
+  { cache, last, tasks, signal }: TaskPoll,
+): Promise<boolean> {
+  const listed = tasks.filter(({ running }) => !running);
+  const nodes = new Set(last.originals.map(({ node }) => node));
+  const added = await listNewTasks(client, { seen: cache.seenTasks, listed, nodes, signal });
+  // A scan that has started meanwhile may already have used the cache, so the tasks are left for the next poll.
+  if (cache.activeScans > 0) return false;
+  cache.seenTasks = listed;
+  const changed = listChangedVmids(added).filter((vmid) => last.possibleOriginals.includes(vmid));
+  if (changed.length > 0)
+    requireScan(
+      cache,
+      changed.map((vmid) => ({ vmid })),
+    );
+  return changed.length > 0;
 }
 
 /** Makes every poll report a change until a scan has read these guests again, as no later poll would see it itself. */

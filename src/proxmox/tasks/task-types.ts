@@ -19,3 +19,8 @@ export function isMigration(type: string): boolean {
 export function preservesContent(type: string): boolean {
   return readOnlyTypes.has(type) || isDiskMove(type);
 }
+
+/** Returns whether tasks of this type enlarge a disk. */
+export function isResize(type: string): boolean {
+  return type === 'resize';
+}

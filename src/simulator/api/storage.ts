@@ -27,6 +27,8 @@ import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts'
 
 const base = '/nodes/{node}/storage';
 const emptyZvolBytes = 56 * 1024;
+/** A migration can shrink a zvol by an indirect block, even between equal pools. Here, the first one always does. */
+const indirectBlockBytes = 8 * 1024;
 
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
@@ -301,7 +303,9 @@ function getAttributes(call: ApiCall): object {
   const { storage, name, volume, volid } = findRequested(call);
   if (!volume) throw serverError(describeMissingSize(storage, volid, name));
   if (!isVisible(call, storage, volume)) throw permissionError(`/vms/${volume.vmid}, VM.Config.Disk`);
-  const taken = Math.max(measureUsed(storage, volume), storage.type === 'zfspool' ? emptyZvolBytes : 0);
+  const isZfs = storage.type === 'zfspool';
+  const saved = isZfs && volume.isMigrated ? indirectBlockBytes : 0;
+  const taken = Math.max(measureUsed(storage, volume) - saved, isZfs ? emptyZvolBytes : 0);
   const used = ['lvmthin', 'rbd'].includes(storage.type) && /^base-[^/]+$/.test(name) ? 0 : taken;
   const size = volume.file?.virtualSize ?? volume.size;
   return { path: describePath(storage, name), format: volume.format, size, used };

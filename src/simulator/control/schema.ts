@@ -33,7 +33,10 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('wait-all-tasks') }),
   /** Broadcasts statistics immediately instead of at the next 10 s interval. */
   z.object({ do: z.literal('broadcast'), cluster }),
-  /** Sets the amount of data on a guest's disk, which is what a copy transfers, or its content label. */
+  /**
+   * Sets the amount of data on a guest's disk, which is what a copy transfers, or its content label. On ZFS, linked clones
+   * miss a write to a VM's base volume. Without `bytes`, a template only gets another label, which its clones get too.
+   */
   z.object({
     do: z.literal('write-data'),
     cluster,
@@ -107,6 +110,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   }),
   /** Takes a snapshot without validation. Does nothing if the name is already in use. */
   z.object({ do: z.literal('snapshot-guest'), cluster, vmid, name: z.string() }),
+  /** Sets a disk's size without validation, and records the task. */
   z.object({
     do: z.literal('resize-disk'),
     cluster,

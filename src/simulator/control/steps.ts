@@ -17,7 +17,7 @@ import { adoptBackupIdentity, readUid } from '../guests/restore.ts';
 import { recordSnapshot } from '../guests/snapshot.ts';
 import { recordVmid } from '../guests/vmids.ts';
 import { chooseSuffix } from '../storage/volume-names.ts';
-import { setVolumeSize } from '../storage/volumes.ts';
+import { keepSnapshot, setVolumeSize } from '../storage/volumes.ts';
 import { addGuest, addTask, expandCluster, setPool, setToken } from '../world/builder.ts';
 import { formatSize } from '../world/schema.ts';
 import type { ControlReport, ControlStep } from './schema.ts';
@@ -126,6 +126,7 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
       break;
     case 'resize-disk':
       resizeDisk(cluster, step);
+      recordGuestTask(cluster, requireGuest(cluster, step.vmid), 'resize');
       break;
     case 'rescan':
       rescan(cluster, step);
@@ -167,7 +168,9 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
 }
 
 function writeData(cluster: Cluster, step: StepByAction<'write-data'>): void {
-  const { volume } = findDisk(cluster, step);
+  const { guest, volume } = findDisk(cluster, step);
+  const isRelabeling = isTemplate(guest) && step.bytes === undefined;
+  if (!isRelabeling) keepSnapshot(cluster.requireStorage(volume.storage), volume);
   volume.data = step.bytes ?? Math.max(volume.data, 1);
   volume.image = step.image ?? volume.image;
 }
@@ -330,7 +333,7 @@ function moveGuest(cluster: Cluster, { vmid, node }: StepByAction<'move-guest'>)
     const volume = cluster.volumes.findById(drive.volume, guest.node);
     if (volume?.vmid !== vmid || volume.node === undefined) continue;
     cluster.volumes.remove(volume);
-    cluster.volumes.add({ ...volume, node, createdAt: cluster.nowSeconds() });
+    cluster.volumes.add({ ...volume, node, isMigrated: true, createdAt: cluster.nowSeconds() });
   }
   cluster.guests.change(guest, () => (guest.node = node));
   return report;
@@ -339,11 +342,12 @@ function moveGuest(cluster: Cluster, { vmid, node }: StepByAction<'move-guest'>)
 function recordGuestTask(
   cluster: Cluster,
   guest: Guest,
-  action: 'create' | 'template' | 'destroy' | 'restore' | 'migrate',
+  action: 'create' | 'template' | 'destroy' | 'restore' | 'migrate' | 'resize',
 ): ControlReport {
   const now = cluster.nowSeconds();
-  // Proxmox calls the migration of a VM `qmigrate`.
-  const type = `${guest.type === 'qemu' ? 'qm' : 'vz'}${action}`.replace('qmm', 'qm');
+  // Proxmox calls the migration of a VM `qmigrate`, and a resize has no prefix.
+  const prefix = guest.type === 'qemu' ? 'qm' : 'vz';
+  const type = action === 'resize' ? action : `${prefix}${action}`.replace('qmm', 'qm');
   const task = {
     node: guest.node,
     type,

@@ -11,8 +11,8 @@ export interface Volume {
   readonly format: string;
   readonly content: string;
   size: number;
-  /** The size of the snapshot `__base__`, from which ZFS makes linked clones, if the volume was resized since. */
-  snapshotSize?: number;
+  /** The snapshot `__base__`, from which ZFS makes linked clones, if the volume was resized or written to since. */
+  snapshot?: Readonly<Pick<Volume, 'size' | 'image'>>;
   /** The number of bytes written to the volume. */
   data: number;
   /** While a copy writes through the page cache: the part of `data` that has reached the storage, until `flushAt`. */

@@ -138,7 +138,7 @@ async function copyAll(
     );
     copy.isMigrated = true;
     // ZFS sends a volume with its snapshots.
-    copy.snapshotSize = volume.snapshotSize;
+    copy.snapshot = volume.snapshot;
     copies.push({ local, copy });
     await sendImage(call, { local, copy, target: migration.target, log });
     inheritContents(copy, volume, measureData(call.cluster, volume));

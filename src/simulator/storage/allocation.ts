@@ -48,11 +48,11 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     const kind = findKind(storage.type);
     const format = kind.links === 'overlay' ? 'qcow2' : base.format;
     const parent = kind.links === 'plain' ? undefined : readOwnName(base);
-    const size = base.snapshotSize ?? base.size;
+    const { size, image } = base.snapshot ?? base;
     const spec = { storage: storage.id, vmid, size, format, parent, node };
     const volume = {
       ...createVolume(cluster, storage, spec),
-      image: base.image,
+      image,
       system: base.system,
       sharedData: parent === undefined ? base.data + (base.sharedData ?? 0) : 0,
     };

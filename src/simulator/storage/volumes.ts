@@ -85,14 +85,19 @@ export function growVolume(
     logExtents({ worker }, { storage, volume, before });
 }
 
+/** Sets a volume's size in bytes. */
+export function setVolumeSize(storage: Storage, volume: Volume, size: number): void {
+  keepSnapshot(storage, volume);
+  volume.size = size;
+}
+
 /**
- * Sets a volume's size in bytes. On ZFS, the snapshot of a VM's base volume keeps its size. A container's size is a
+ * Call this before changing a volume. On ZFS, the snapshot of a VM's base volume stays as it is. A container's size is a
  * quota, which a linked clone takes from the volume itself (`clone_image` in pve-storage's `ZFSPoolPlugin.pm`).
  */
-export function setVolumeSize({ type }: Storage, volume: Volume, size: number): void {
+export function keepSnapshot({ type }: Storage, volume: Volume): void {
   if (type === 'zfspool' && volume.format === 'raw' && parseVolumeName(type, volume.name)?.isBase)
-    volume.snapshotSize ??= volume.size;
-  volume.size = size;
+    volume.snapshot ??= { size: volume.size, image: volume.image };
 }
 
 /**

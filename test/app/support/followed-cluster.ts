@@ -17,6 +17,8 @@ import {
   locations,
   original,
   token,
+  type GuestInput,
+  type StorageKind,
 } from '../../campaigns/fault/sweep/world.ts';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { createSimulatorTransport, type RequestHandler } from '../../proxmox/support/simulator-transport.ts';
@@ -33,6 +35,12 @@ const listSchema = z.object({
 
 interface Options extends Pick<InstallationOptions, 'features'> {
   readonly environment?: Record<string, string>;
+  /** The kind of storage `data`. Default: LVM-thin. */
+  readonly storage?: StorageKind;
+  /** The version of Proxmox VE. */
+  readonly version?: string;
+  /** Replaces template `subject`. */
+  readonly template?: GuestInput;
   readonly replication?: object;
   readonly families?: object[];
   /** The entry of a link to cluster `edge`. */
@@ -52,6 +60,9 @@ export type FollowedCluster = Awaited<ReturnType<typeof openFollowedCluster>>;
 export async function openFollowedCluster({
   environment = {},
   features,
+  storage = 'lvmthin',
+  version,
+  template = buildTemplate(original),
   replication,
   families,
   link,
@@ -60,13 +71,14 @@ export async function openFollowedCluster({
 }: Options = {}) {
   const clock = new ManualClock();
   const random = createRandom(1);
-  const base = buildCluster('lab', 'lvmthin', [buildTemplate(original)]);
+  const base = buildCluster('lab', storage, [template]);
   const lab = {
     ...base,
+    version: version ?? base.version,
     nodes: [...base.nodes, { name: 'pve3' }, { name: 'pve4' }],
-    storages: base.storages?.map((storage) => ({ ...storage, total: 4000 * gibibyte })),
+    storages: base.storages?.map((entry) => ({ ...entry, total: 4000 * gibibyte })),
   };
-  const edge = buildCluster('edge', 'lvmthin');
+  const edge = buildCluster('edge', storage);
   const linked = { ...edge, nodes: [...edge.nodes, ...edgeNodes.map((name) => ({ name }))] };
   const simulator = createSimulator({
     world: { clusters: [lab, ...(link ? [linked] : [])] },
@@ -131,6 +143,7 @@ export async function openFollowedCluster({
   const client = createProxmoxClient({ connection, clock, random, transport });
   const cluster = {
     clock,
+    simulator,
     installation,
     /** A client with the same token as the server. */
     client,

@@ -22,18 +22,27 @@ beforeEach(() => {
   ];
 });
 
+const tasks = ['pve1', 'pve2', 'pve3'].map((node) => `/nodes/${node}/tasks`);
+
 function observe(...known: number[]) {
   const { client, clock } = cluster;
-  return observeCluster({ client, clock, cache, clusterId: 'lab', known: known.map((vmid) => ({ vmid })) });
+  return observeCluster({
+    client,
+    clock,
+    cache,
+    clusterId: 'lab',
+    known: known.map((vmid) => ({ vmid, node: cluster.guests.find((guest) => guest.vmid === vmid)?.node })),
+  });
 }
 
 describe('observeCluster', () => {
-  it('sends three cluster-wide requests, plus one per template, storage and node', async () => {
+  it('sends three cluster-wide requests, plus one per template and storage, and two per node', async () => {
     const seen = await observe();
     expect(cluster.takeCalls()).toEqual(
       [
         ...lists,
         ...versions,
+        ...tasks,
         '/nodes/pve1/qemu/100/config',
         '/nodes/pve1/storage/local/content',
         '/nodes/pve2/storage/local/content',
@@ -136,11 +145,16 @@ describe('observeCluster', () => {
     Object.assign(cluster.guests[0] ?? {}, { name: 'renamed' });
     expect((await observe(100, 101)).templates[0]?.name).toBe('renamed');
     expect(cluster.takeCalls()).toEqual(
-      [...lists, '/nodes/pve1/qemu/100/config', '/nodes/pve1/storage/local/content'].sort(),
+      [
+        ...lists,
+        '/nodes/pve1/qemu/100/config',
+        '/nodes/pve1/storage/local/content',
+        '/nodes/pve1/tasks',
+      ].sort(),
     );
     await cluster.clock.advance(10 * 60_000 + 1);
     await observe(100, 101);
-    expect(cluster.takeCalls()).toHaveLength(7);
+    expect(cluster.takeCalls()).toHaveLength(9);
   });
 
   it('rereads the Proxmox version of a node after an outage', async () => {

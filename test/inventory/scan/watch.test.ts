@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fingerprintResources, selectRebuildTasks } from '../../../src/inventory/scan/watch.ts';
+import { fingerprintResources, listChangedVmids } from '../../../src/inventory/scan/watch.ts';
 import type { ClusterResources, GuestResource } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 
 const machine: GuestResource = {
@@ -41,13 +41,6 @@ test.each<[string, Partial<ClusterResources>, boolean]>([
   expect(fingerprintResources({ ...before, ...change }) !== fingerprintResources(before)).toBe(isChange);
 });
 
-const account = 'hub@pve!hub';
-
-function select(type: string, user: string, exitStatus: string | undefined) {
-  const upid = `UPID:pve1:00000255:00038338:6B035949:${type}:9000:${user}:`;
-  return selectRebuildTasks([{ upid, exitStatus }], account);
-}
-
 test.each([
   ['qmcreate', 'OK', true],
   ['qmtemplate', 'OK', true],
@@ -55,20 +48,13 @@ test.each([
   ['qmdestroy', 'OK', true],
   ['vzcreate', 'WARNINGS: 1', true],
   ['vzrestore', 'OK', true],
+  ['resize', 'OK', true],
   ['qmrestore', undefined, false],
   ['qmdestroy', 'base volume is still in use by linked cloned', false],
   ['qmclone', 'OK', false],
   ['vzclone', 'OK', false],
   ['qmigrate', 'OK', false],
   ['vzdump', 'OK', false],
-])('a %s task with the result %s can be part of a rebuild: %s', (type, exitStatus, isSelected) => {
-  expect(select(type, 'root@pam', exitStatus).map(({ vmid }) => vmid)).toEqual(isSelected ? [9000] : []);
-});
-
-test.each([
-  [account, true],
-  ['hub@pve!packer', false],
-  ['hub@pve', false],
-])('a task of %s is our own: %s', (user, isOwn) => {
-  expect(select('qmtemplate', user, 'OK')).toMatchObject([{ isOwn }]);
+])('a %s task with the result %s has changed its guest: %s', (type, exitStatus, isSelected) => {
+  expect(listChangedVmids([{ type, id: '9000', exitStatus }])).toEqual(isSelected ? [9000] : []);
 });

@@ -71,7 +71,6 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     keptUntil: null,
     previousLostAt: null,
     contentStamp: null,
-    hasStaleSnapshot: false,
     reopenedAt: null,
     copiedAt: null,
     builtAt: null,

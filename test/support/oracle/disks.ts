@@ -7,14 +7,53 @@ import type { ClusterState, GuestState, VolumeState } from '../../../src/simulat
 import { buildCluster } from '../../../src/simulator/world/builder.ts';
 import { ManualClock } from '../manual-clock.ts';
 
-function findFirstDisk({ volumes }: ClusterState, { node, config }: GuestState): VolumeState | undefined {
-  const volid = (config['scsi0'] ?? config['rootfs'] ?? config['scsi1'])?.split(',')[0];
+const diskKey = /^(?:(?:scsi|virtio|sata|mp)\d+|rootfs)$/;
+
+function findDisk(
+  { volumes }: ClusterState,
+  { node, config }: GuestState,
+  key = '',
+): VolumeState | undefined {
+  const volid = config[key]?.split(',')[0];
   return volumes.find((volume) => volume.volid === volid && (volume.node ?? node) === node);
+}
+
+function findFirstDisk(cluster: ClusterState, guest: GuestState): VolumeState | undefined {
+  return findDisk(
+    cluster,
+    guest,
+    ['scsi0', 'rootfs', 'scsi1'].find((key) => key in guest.config),
+  );
 }
 
 /** Returns the image on a guest's first disk, on which the workflows write their label. */
 export function readImage(guest: GuestState, cluster: ClusterState): string {
   return findFirstDisk(cluster, guest)?.image ?? 'no disk';
+}
+
+/** LVM rounds a volume's size up to this unit. */
+const extentBytes = 4 * 2 ** 20;
+
+/**
+ * Returns how the disks of a template's linked clone fall short, or undefined if they do not. Disks only grow, so each
+ * must be as large as that of any peer. On ZFS, such a clone also misses what has happened since the conversion.
+ *
+ * @param peers - The templates that are meant to have the same content.
+ */
+export function describeShortfall(
+  cluster: ClusterState,
+  template: GuestState,
+  peers: readonly GuestState[],
+): string | undefined {
+  for (const key of Object.keys(template.config).filter((name) => diskKey.test(name))) {
+    const volume = findDisk(cluster, template, key);
+    if (!volume) continue;
+    const { size, image } = volume.snapshot ?? volume;
+    const wanted = Math.max(volume.size, ...peers.map((peer) => findDisk(cluster, peer, key)?.size ?? 0));
+    if (wanted - size >= extentBytes) return `${size} bytes on ${key} instead of ${wanted}`;
+    if (image !== volume.image) return `${image} on ${key} instead of ${volume.image}`;
+  }
+  return undefined;
 }
 
 export function listOnlineNodes({ nodes }: ClusterState): string[] {

@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { createSimulator } from '../../../src/simulator/simulator.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { listHarm, type OwnTemplate } from './harm.ts';
-import { judge, type Cause, type Expectations, type Intent, type ReportedProblem } from './oracle.ts';
+import {
+  judge,
+  listDefects,
+  type Cause,
+  type Expectations,
+  type Intent,
+  type ReportedProblem,
+} from './oracle.ts';
 
 const noble: Intent = { clusterId: 'lab', name: 'noble', content: 'new', proxmoxNames: ['noble'] };
 
@@ -59,6 +66,15 @@ describe('the shared oracle', () => {
     const { listKinds } = openSite(copy, answers);
     expect(await listKinds()).toEqual(['false_green']);
     expect(await listKinds([], { intents: [{ ...noble, exemptNodes: ['pve2'] }] })).toEqual([]);
+  });
+
+  it('finds a disk that is smaller than on another node, and one whose linked clones miss a resize', async () => {
+    const { simulator, lookUp } = openSite();
+    await simulator.control({ do: 'resize-disk', vmid: 100, size: '8M' });
+    expect((await listDefects({ simulator, lookUp }, [noble])).map(({ message }) => message)).toEqual([
+      'noble on pve1: a clone of 100 gets 4194304 bytes on scsi0 instead of 8388608',
+      'noble on pve2: a clone of 101 gets 4194304 bytes on scsi0 instead of 8388608',
+    ]);
   });
 
   it('finds a name that two templates of a node have in Proxmox', async () => {

@@ -1,13 +1,20 @@
 /**
  * The oracle that the campaigns and the workflows share. Once things have settled, each lookup gives the disk that
- * people intended, and its clone could start, or else a warning names that template, class or node, and the cause. A
+ * people intended, in the same size, and its clone could start, or else a warning names that template, class or node, and the cause. A
  * warning without a cause fails too. It judges by the simulator, and knows none of Template Hub's rules.
  */
 import { z } from 'zod';
 import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
 import type { ClusterState, GuestState } from '../../../src/simulator/state.ts';
-import { createStartCheck, listOnlineNodes, listSources, readImage, type StartCheck } from './disks.ts';
+import {
+  createStartCheck,
+  describeShortfall,
+  listOnlineNodes,
+  listSources,
+  readImage,
+  type StartCheck,
+} from './disks.ts';
 
 /** The GraphQL selection for `reportedProblemSchema`. `status --json` has these fields too. */
 export const reportedProblemFields = 'code severity clusterId nodes vmids message';
@@ -141,9 +148,12 @@ export async function listDefects<Wanted extends Intent>(
   for (const [clusterId, local] of Map.groupBy(intents, (intent) => intent.clusterId)) {
     const cluster = findCluster(site.simulator.state().clusters, { clusterId });
     const view = { ...site, cluster, checkStart: createStartCheck(site.simulator, clusterId) };
-    for (const intent of local)
-      for (const node of listOnlineNodes(cluster))
-        if (!intent.exemptNodes?.includes(node)) defects.push(...(await checkNode(view, intent, node)));
+    for (const intent of local) {
+      const served = new Map<string, Set<number>>();
+      for (const node of listOnlineNodes(cluster).filter((name) => !intent.exemptNodes?.includes(name)))
+        defects.push(...(await checkNode(view, { intent, node }, served.getOrInsert(node, new Set()))));
+      defects.push(...checkClonedDisks(cluster, intent, served));
+    }
   }
   return defects;
 }
@@ -153,10 +163,29 @@ interface ClusterView<Wanted extends Intent> extends Pick<Site<Wanted>, 'lookUp'
   readonly checkStart: StartCheck;
 }
 
+/** Compares the disks that linked clones get from the templates with the intended content, by node. */
+function checkClonedDisks<Wanted extends Intent>(
+  cluster: ClusterState,
+  intent: Wanted,
+  served: ReadonlyMap<string, ReadonlySet<number>>,
+): Defect<Wanted>[] {
+  const peers = cluster.guests.filter(({ vmid }) => served.values().some((vmids) => vmids.has(vmid)));
+  return [...served].flatMap(([node, vmids]) =>
+    peers
+      .filter(({ vmid }) => vmids.has(vmid))
+      .flatMap((template) => {
+        const shortfall = describeShortfall(cluster, template, peers);
+        const message = `${intent.name} on ${node}: a clone of ${template.vmid} gets ${shortfall}`;
+        return shortfall === undefined ? [] : { intent, node, message };
+      }),
+  );
+}
+
+/** @param served - Receives the VMIDs of the templates that give the node the intended content. */
 async function checkNode<Wanted extends Intent>(
   { cluster, lookUp, checkStart, describe = readImage }: ClusterView<Wanted>,
-  intent: Wanted,
-  node: string,
+  { intent, node }: Pick<Defect<Wanted>, 'intent' | 'node'>,
+  served: Set<number>,
 ): Promise<Defect<Wanted>[]> {
   const { name, content, proxmoxNames } = intent;
   const answers = Object.entries(await lookUp(intent, node)).map(([title, vmid]) => ({
@@ -174,7 +203,6 @@ async function checkNode<Wanted extends Intent>(
     return isOnline ? describe(guest, cluster) : `${vmid}, whose node is off`;
   };
   const defects: Defect<Wanted>[] = [];
-  const served = new Set<number>();
   for (const { title, vmids } of answers) {
     const found = vmids.map(describeTemplate);
     if (found.length <= 1 && found[0] === content) {

@@ -10,8 +10,8 @@ import type { Candidates, ServableTemplate } from './types.ts';
 
 interface Choice {
   readonly template: ServableTemplate;
-  /** Set if Proxmox can clone none of the candidates to the node at present. */
-  readonly blocker: CloneBlocker | undefined;
+  /** Set if none of the candidates can be cloned to the node at present. */
+  readonly blocker: CloneBlocker | { readonly code: 'STALE_BASE'; readonly message: string } | undefined;
 }
 
 /**
@@ -29,7 +29,13 @@ export function chooseForNode(
     const target = node ?? template.node;
     if (target === null || !isWithinReach(template, target, availability)) return [];
     if (template.node !== target && sharedIds && !sharedIds.includes(template.id)) return [];
-    return [{ template, blocker: findCloneBlocker(template, target, availability) }];
+    return [
+      {
+        template,
+        blocker:
+          findCloneBlocker(template, target, availability) ?? findStaleBaseBlocker(template, instances),
+      },
+    ];
   });
   const preferences: ((choice: Choice) => boolean)[] = [
     ({ blocker }) => !blocker,
@@ -43,6 +49,22 @@ export function chooseForNode(
   ];
   for (const isPreferred of preferences) if (choices.some(isPreferred)) choices = choices.filter(isPreferred);
   return choices[0];
+}
+
+/**
+ * A stale base would give its node another disk than the other nodes get from its copies. It serves only while it has no
+ * copies and no standing order, as when the policy excludes it.
+ */
+function findStaleBaseBlocker(
+  { vmid, hasStaleBase, replicate }: ServableTemplate,
+  instances: Candidates['instances'],
+): Choice['blocker'] {
+  if (!hasStaleBase || !(replicate || instances.some(({ sourceVmid }) => sourceVmid === vmid)))
+    return undefined;
+  return {
+    code: 'STALE_BASE',
+    message: `The disk of template ${vmid} was resized or written to, which its linked clones would miss, and its node has no copy of it yet`,
+  };
 }
 
 /** Returns whether the best template for a node is on another node. Otherwise `sharedIds` cannot change the choice. */

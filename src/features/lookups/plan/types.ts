@@ -49,6 +49,7 @@ export type ServableTemplate = Pick<
   | 'isReplica'
   | 'isClassTemplate'
   | 'hasStaleBase'
+  | 'replicate'
   | 'sourceVmid'
   | 'sourceGeneration'
   | 'buildId'

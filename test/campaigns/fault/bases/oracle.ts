@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { z } from 'zod';
 import type { GuestState } from '../../../../src/simulator/state.ts';
+import { describeShortfall } from '../../../support/oracle/disks.ts';
 import {
   judge,
   reportedProblemFields,
@@ -250,7 +251,10 @@ export class BaseOracle {
     return [original, ...wanted].flatMap(({ vmid, name }) => {
       const limit = this.#mishaps.get('late registration')?.vmid === vmid ? 2 : 1;
       const content = this.#describe(vmid);
-      const holders = templates.filter((guest) => this.#describeGuest(guest) === content);
+      // A template whose linked clones get an earlier disk does not serve its node.
+      const holders = templates
+        .filter((guest) => this.#describeGuest(guest) === content)
+        .filter((guest) => !describeShortfall(this.#lab.cluster, guest, []));
       const crowded = nodes.filter((node) => holders.filter((guest) => guest.node === node).length > limit);
       return crowded.map((node) => `${name} (${vmid}) on ${node}`);
     });

@@ -51,9 +51,7 @@ export class Teacher {
       edit: () => edit(this.#chooseSettings()),
       resize: async () => {
         const size = `${64 * this.#revision}M`;
-        // On ZFS, a resize does not reach linked clones on the base's own node. The documents advise a new disk.
-        if (this.#storage === 'zfs') await this.#replaceDisk(vmid, size);
-        else await control({ do: 'resize-disk', vmid, size });
+        await control({ do: 'resize-disk', vmid, size });
         oracle.noteChange(this.#base);
       },
       rebuild: async () => {
@@ -188,16 +186,6 @@ export class Teacher {
     const guest = { vmid: base.vmid, name: base.name, node: 'pve1', template: true, config, disks };
     await simulator.control({ do: 'add-guest', guest });
     this.#oracle.noteChange(base);
-  }
-
-  /** Destroys a base's disk on ZFS, and gives it a new one. */
-  async #replaceDisk(vmid: number, size: string): Promise<void> {
-    const { control } = this.#lab.simulator;
-    const place = { storage: 'data', node: 'pve1', name: `base-${vmid}-disk-0` };
-    const volume = { ...place, vmid, format: 'raw', size, data: '64M', image: `week-${this.#revision}` };
-    await control({ do: 'remove-volume', ...place });
-    await control({ do: 'add-volume', volume });
-    await control({ do: 'set-guest', vmid, config: { scsi0: `data:${place.name},size=${size}` } });
   }
 
   async #cloneOriginal(base: Base): Promise<void> {

@@ -19,6 +19,7 @@ const instance = {
   clusterIp: null,
   isClassTemplate: false,
   hasStaleBase: false,
+  replicate: false,
   sourceVmid: 200,
   sourceGeneration: null,
   buildId: null,

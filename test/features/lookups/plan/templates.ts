@@ -13,6 +13,7 @@ export function template(id: number, change: Partial<CheckedTemplate> = {}): Che
     isReplica: false,
     isClassTemplate: false,
     hasStaleBase: false,
+    replicate: false,
     sourceVmid: null,
     sourceGeneration: null,
     buildId: 'a',
