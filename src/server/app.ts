@@ -18,7 +18,12 @@ import type { Store } from '../store/store.ts';
 import { installCors } from './auth/cors.ts';
 import { installAuthentication } from './auth/hooks.ts';
 import { createStreamGuard } from './auth/stream-guard.ts';
-import { handleClientError, handleFrameworkError, installErrorHandlers } from './error-handlers.ts';
+import {
+  handleClientError,
+  handleFrameworkError,
+  installErrorHandlers,
+  notFoundReply,
+} from './error-handlers.ts';
 import { createServerYoga } from './graphql/yoga.ts';
 import { createRateLimiter, createStreamLimiter } from './limits.ts';
 import { createServerMetrics } from './metrics/server-metrics.ts';
@@ -26,6 +31,7 @@ import { createStoreMetrics } from './metrics/store-metrics.ts';
 import type { HubServerOptions } from './options.ts';
 import { toPublicPath, toRoutePath } from './public-url.ts';
 import { createResponseCache } from './response/cache.ts';
+import { sendReply } from './response/reply.ts';
 import { authRoutes } from './routes/auth.ts';
 import { dashboardRoute, findDashboard } from './routes/dashboard.ts';
 import { graphiqlRoute } from './routes/graphiql.ts';
@@ -105,11 +111,23 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   void app.register(healthRoutes, probes);
   void app.register(metricsRoute, { metrics });
   void app.register(openapiRoute);
-  void app.register(authRoutes, { sessions, oidc, vault: store.vault, audit, mutations, clock, logger });
+  void app.register(authRoutes, {
+    authenticate,
+    sessions,
+    oidc,
+    vault: store.vault,
+    audit,
+    mutations,
+    clock,
+    logger,
+  });
   if (graphiql) void app.register(graphiqlRoute, { storeFor, demoExample: settings.demoExample });
   const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
   if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });
-  else app.get('/', (request, reply) => reply.redirect(toPublicPath(request, '/graphql')));
+  else {
+    app.get('/', (request, reply) => reply.redirect(toPublicPath(request, '/graphql')));
+    app.setNotFoundHandler((_request, reply) => sendReply(reply, notFoundReply));
+  }
   return app;
 }
 
@@ -130,7 +148,9 @@ function createFastify(settings: HubServerOptions['settings']): FastifyInstance 
     genReqId: createRequestIdGenerator(),
     // Routes parse the query string themselves.
     routerOptions: { maxParamLength, querystringParser: () => ({}) },
-    frameworkErrors: handleFrameworkError,
+    // Such a request lacks the decorators.
+    frameworkErrors: (error, request, reply) =>
+      handleFrameworkError(error, Object.assign(request, { publicUrl }), reply),
     clientErrorHandler: handleClientError,
   });
   app.decorateRequest('publicUrl', { getter: () => publicUrl });

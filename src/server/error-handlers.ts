@@ -5,14 +5,13 @@ import { requestTooLargeMessage } from '../graphql/execution/input-limits.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { replyError, sendReply } from './response/reply.ts';
 
+export const notFoundReply = replyError(404, 'No route matches this path.');
+
 /**
- * Installs handlers that format non-GraphQL errors as `{"error": "…"}`. Details of unexpected errors go only
+ * Installs the handler that formats non-GraphQL errors as `{"error": "…"}`. Details of unexpected errors go only
  * to the log. Errors after a client disconnects are ignored.
  */
 export function installErrorHandlers(app: FastifyInstance, logger: Logger): void {
-  app.setNotFoundHandler((_request, reply) =>
-    sendReply(reply, replyError(404, 'No route matches this path.')),
-  );
   app.setErrorHandler((error: FastifyError, request, reply) => {
     const { statusCode = 500 } = error;
     if (statusCode < 500) {
@@ -40,7 +39,10 @@ export function handleFrameworkError(
     reply.removeHeader('connection');
     request.raw.resume();
   }
-  sendReply(reply, replyError(status, describeFrameworkError(error)));
+  const response = replyError(status, describeFrameworkError(error));
+  const page =
+    error.code === 'FST_ERR_BAD_URL' ? { message: 'Check that it was copied whole.' } : response.page;
+  sendReply(reply, { ...response, page });
 }
 
 /**

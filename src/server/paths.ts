@@ -37,6 +37,11 @@ export function isOpenOnLoopback(route: string | undefined): boolean {
   return loopbackRoutes.has(route);
 }
 
+/** Returns whether a path is meant for programs. Its errors stay JSON, because some clients also accept HTML. */
+export function isProgramPath(path: string): boolean {
+  return /^\/(?:api|graphql|health|livez|readyz|metrics|openapi\.json|auth\/session)(?:\/|$)/.test(path);
+}
+
 /** URL prefix of the dashboard's static files. */
 export const assetsPath = '/assets/';
 

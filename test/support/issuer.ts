@@ -25,6 +25,8 @@ export const client = { id: 'hub', secret: 'the secret that the hub has from its
 export interface IssuerInput {
   /** User claims by subject. */
   readonly accounts?: Readonly<Record<string, JWTPayload>>;
+  /** The only way in which the provider accepts the client's secret. */
+  readonly authMethod?: 'client_secret_post';
   /** Defaults to a free port. */
   readonly port?: number;
 }
@@ -36,7 +38,11 @@ interface Keys {
   readonly privateJwk: JWK;
 }
 
-export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {}): Promise<TestIssuer> {
+export async function startIssuer({
+  accounts = {},
+  port = 0,
+  authMethod,
+}: IssuerInput = {}): Promise<TestIssuer> {
   let handler: (request: IncomingMessage, response: ServerResponse) => void = () => undefined;
   const server = createServer((request, response) => handler(request, response)).listen(port, '127.0.0.1');
   await once(server, 'listening');
@@ -46,7 +52,7 @@ export async function startIssuer({ accounts = {}, port = 0 }: IssuerInput = {})
   const state: { user: string; claims: JWTPayload } = { user: 'ada', claims: {} };
   let keys = await createKeys('first');
   const serve = () => {
-    const provider = createProvider({ url, keys, accounts, readClaims: () => state.claims });
+    const provider = createProvider({ url, keys, accounts, authMethod, readClaims: () => state.claims });
     const callback = provider.callback();
     handler = (request, response) => {
       if (!request.url?.startsWith('/interaction/')) return void callback(request, response);
@@ -110,20 +116,24 @@ function createProvider({
   url,
   keys,
   accounts,
+  authMethod,
   readClaims,
 }: {
   url: string;
   keys: Keys;
   accounts: Readonly<Record<string, JWTPayload>>;
+  authMethod: IssuerInput['authMethod'];
   readClaims: () => JWTPayload;
 }): Provider {
   return new Provider(url, {
     jwks: { keys: [keys.privateJwk] },
     cookies: { keys: ['of the tests'] },
+    ...(authMethod && { clientAuthMethods: [authMethod] }),
     clients: [
       {
         client_id: client.id,
         client_secret: client.secret,
+        ...(authMethod && { token_endpoint_auth_method: authMethod }),
         // A native client may redirect to any loopback port.
         application_type: 'native',
         redirect_uris: ['http://127.0.0.1/auth/callback', 'http://127.0.0.1/hub/auth/callback'],

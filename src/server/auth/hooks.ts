@@ -7,6 +7,7 @@ import type { Logger } from '../../telemetry/logger.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
 import type { HubServerOptions } from '../options.ts';
 import { isPublicPath, livePath, readyPath } from '../paths.ts';
+import { wantsPage } from '../response/error-page.ts';
 import { replyError, sendReply, type Reply } from '../response/reply.ts';
 import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
 import { createLocalUserLookup, systemSockets } from './local-user.ts';
@@ -62,7 +63,8 @@ function addAuthenticationHooks(
   app.decorateRequest('scopeKey', '');
   app.addHook('onResponse', (request, reply, done) => {
     const code = denialCodes[reply.raw.statusCode];
-    if (code !== undefined) audit.recordDenial({ ...describeRequest(request, code), code });
+    if (code !== undefined && !isSessionCheck(request, code))
+      audit.recordDenial({ ...describeRequest(request, code), code });
     done();
   });
   app.addHook('onRequest', (request, reply, next) => {
@@ -86,7 +88,7 @@ function addAuthenticationHooks(
       next();
       return;
     }
-    if (isPublicPath(request.url)) {
+    if (isPublicPath(request.url) || (request.is404 && wantsPage(request))) {
       finish({ caller: anonymousCaller });
       return;
     }
@@ -115,6 +117,12 @@ const denialCodes: Readonly<Record<number, string>> = {
   403: 'FORBIDDEN',
   429: 'TOO_MANY_REQUESTS',
 };
+
+/** The dashboard starts by checking whether it has a session. To have none yet is no attempt to get in. */
+function isSessionCheck({ method, url, headers }: FastifyRequest, code: string): boolean {
+  const isCheck = method === 'GET' && url === '/auth/session' && headers.authorization === undefined;
+  return isCheck && code === 'UNAUTHENTICATED';
+}
 
 const maxAuditPathLength = 200;
 /** Matches path segments that are long enough to be tokens and must be redacted. */

@@ -1,10 +1,13 @@
 import { createRemoteJWKSet, errors, type JWTVerifyGetKey } from 'jose';
 import {
   allowInsecureRequests,
+  buildEndSessionUrl,
   ClientSecretBasic,
+  ClientSecretPost,
   discovery,
   None,
   ResponseBodyError,
+  type ClientAuth,
   type Configuration,
 } from 'openid-client';
 import type { OidcConfig } from '../../config/oidc.ts';
@@ -41,6 +44,19 @@ export function describeIssuerError(error: unknown): string {
   return describeError(error) || 'connection failed';
 }
 
+/** Returns the URL of the issuer's logout page, or undefined if it has none or is unavailable. */
+export async function findLogoutUrl(issuer: Issuer): Promise<string | undefined> {
+  try {
+    const { client } = await issuer.discover();
+    return client.serverMetadata().end_session_endpoint === undefined
+      ? undefined
+      : buildEndSessionUrl(client).href;
+  } catch (error) {
+    if (error instanceof IssuerError) return undefined;
+    throw error;
+  }
+}
+
 const requestTimeoutMs = 5000;
 
 export interface IssuerOptions {
@@ -69,7 +85,7 @@ export function createIssuer({ config, logger }: IssuerOptions): Issuer {
 async function fetchMetadata(config: OidcConfig, outages: OutageLog): Promise<IssuerMetadata> {
   const url = new URL(config.issuer);
   const { id = 'template-hub', secret } = config.client ?? {};
-  const client = await discovery(url, id, {}, secret ? ClientSecretBasic(secret.reveal()) : None(), {
+  const client = await discovery(url, id, {}, secret ? authenticateWith(secret.reveal()) : None(), {
     timeout: requestTimeoutMs / 1000,
     execute: url.protocol === 'http:' ? [allowInsecureRequests] : [],
   });
@@ -78,6 +94,15 @@ async function fetchMetadata(config: OidcConfig, outages: OutageLog): Promise<Is
   if (keysUrl.protocol !== url.protocol)
     throw new TypeError(`jwks_uri must be an ${url.protocol} URL, like the issuer URL`);
   return { client, name, findKey: createKeyResolver(keysUrl, outages) };
+}
+
+/** Sends the client secret in a header, which is the default of OIDC, unless the issuer accepts it only in the body. */
+function authenticateWith(secret: string): ClientAuth {
+  return (server, ...request) => {
+    const methods = server.token_endpoint_auth_methods_supported ?? [];
+    const isBodyOnly = methods.includes('client_secret_post') && !methods.includes('client_secret_basic');
+    (isBodyOnly ? ClientSecretPost : ClientSecretBasic)(secret)(server, ...request);
+  };
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
+import { errorPageHeaders, renderErrorPage, wantsPage, type ErrorPage } from './error-page.ts';
 
 /** A buffered HTTP response. */
 export interface Reply {
@@ -7,6 +8,8 @@ export interface Reply {
   /** Response headers, with lowercase names. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer | string;
+  /** What a person in a browser gets instead of the body. */
+  readonly page?: ErrorPage;
 }
 
 export const jsonContentType = 'application/json; charset=utf-8';
@@ -34,16 +37,18 @@ export function replyText(status: number, text: string, headers: Reply['headers'
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8', ...headers }, body: `${text}\n` };
 }
 
-/** Creates a non-GraphQL error response: `{"error": "…"}`. */
+/** Creates a non-GraphQL error response: `{"error": "…"}`, or a page with that message. */
 export function replyError(status: number, message: string, headers: Reply['headers'] = {}): Reply {
-  return replyJson(status, { error: message }, headers);
+  return { ...replyJson(status, { error: message }, headers), page: { message } };
 }
 
 /** Sends a response. Fastify's plugins then add the ETag and compress the body. */
 export function sendReply(
   reply: FastifyReply,
-  { status, headers, body }: Omit<Reply, 'body'> & { readonly body: Reply['body'] | Readable },
+  { status, headers, body, page }: Omit<Reply, 'body'> & { readonly body: Reply['body'] | Readable },
 ): FastifyReply {
   void reply.code(status).headers({ ...securityHeaders, 'x-request-id': reply.request.id, ...headers });
+  if (page && wantsPage(reply.request))
+    return reply.headers(errorPageHeaders).send(renderErrorPage(reply.request, status, page));
   return status === 204 ? reply.send() : reply.send(body);
 }

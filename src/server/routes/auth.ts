@@ -1,14 +1,13 @@
 import cookie from '@fastify/cookie';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { buildEndSessionUrl } from 'openid-client';
 import { bootstrapAdmin, type Caller } from '../../access/caller.ts';
 import { hashSecret, parseToken } from '../../access/token.ts';
 import type { Vault } from '../../lib/vault.ts';
-import { parseAuthorizationHeader } from '../auth/authenticator.ts';
-import { IssuerError } from '../auth/issuer.ts';
+import { parseAuthorizationHeader, type Authenticator } from '../auth/authenticator.ts';
+import { findLogoutUrl } from '../auth/issuer.ts';
 import type { Oidc } from '../auth/oidc.ts';
 import { isSameOriginRequest } from '../auth/origin.ts';
-import { createCookie, createCookieCipher, type Session, type SessionCredential } from '../auth/sessions.ts';
+import { createCookie, createCookieCipher, type SessionCredential } from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
 import { noStore, replyError, replyJson, sendReply, type Reply } from '../response/reply.ts';
@@ -22,6 +21,7 @@ import {
 } from './oidc-login.ts';
 
 export interface AuthRouteOptions extends Omit<LoginOptions, 'oidc' | 'logins' | 'scope'> {
+  readonly authenticate: Authenticator;
   readonly oidc: Oidc | undefined;
   readonly vault: Vault;
 }
@@ -86,14 +86,27 @@ function readTokenCredential({ headers, caller }: FastifyRequest): SessionCreden
  * Registers POST /auth/logout, which revokes the session and redirects to the issuer's logout page, if any.
  * JSON clients cannot follow that redirect, so they receive the URL in the body.
  */
-async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOptions): Promise<void> {
+async function logoutRoute(
+  app: FastifyInstance,
+  { authenticate, sessions, oidc, audit }: AuthRouteOptions,
+): Promise<void> {
   app.post('/auth/logout', async (request, reply) => {
     if (!isSameOriginRequest(request)) return sendReply(reply, replyError(403, crossOriginLogoutMessage));
     const session = await sessions.read(request);
-    if (session) await sessions.revoke(session);
+    if (session) {
+      const revoke = () => sessions.revoke(session);
+      // The route is public, so that a session can be ended after its token has become invalid.
+      const result = await authenticate(request);
+      if ('caller' in result) {
+        const event = { caller: result.caller, clientAddress: request.ip, action: 'logout', input: {} };
+        await audit.record(event, revoke, (settled) => ({ outcome: 'error' in settled ? 'FAILED' : 'DONE' }));
+      } else await revoke();
+    }
     const { name, value, options } = createCookie(request, { kind: 'session', value: '', lifetimeMs: 0 });
     void reply.setCookie(name, value, options);
-    const next = (await findIssuerLogoutUrl(session, oidc)) ?? toPublicPath(request, '/');
+    // Logging out at the issuer ensures that the next login prompts for credentials.
+    const issuer = session?.proof.by === 'issuer' ? oidc?.issuer : undefined;
+    const next = (issuer && (await findLogoutUrl(issuer))) ?? toPublicPath(request, '/');
     const wantsJson = request.headers.accept === 'application/json';
     return sendReply(reply, wantsJson ? replyJson(200, { next }, noStore) : replyRedirect(303, next));
   });
@@ -102,23 +115,3 @@ async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOp
 }
 
 const crossOriginLogoutMessage = 'Cross-origin logout requests are not allowed.';
-
-/**
- * Returns the URL of the OIDC issuer's logout page, or undefined if there is none. Logging out
- * at the issuer ensures that the next login prompts for credentials.
- */
-async function findIssuerLogoutUrl(
-  session: Session | undefined,
-  oidc: Oidc | undefined,
-): Promise<string | undefined> {
-  if (session?.proof.by !== 'issuer' || !oidc) return undefined;
-  try {
-    const { client } = await oidc.issuer.discover();
-    return client.serverMetadata().end_session_endpoint === undefined
-      ? undefined
-      : buildEndSessionUrl(client).href;
-  } catch (error) {
-    if (error instanceof IssuerError) return undefined;
-    throw error;
-  }
-}

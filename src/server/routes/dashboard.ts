@@ -5,9 +5,11 @@ import helmet from '@fastify/helmet';
 import serveFiles from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
 import { locatePackageFile } from '../../lib/package-files.ts';
+import { notFoundReply } from '../error-handlers.ts';
 import { assetsPath, dashboardPages } from '../paths.ts';
 import { toPublicPath } from '../public-url.ts';
-import type { Reply } from '../response/reply.ts';
+import { wantsPage } from '../response/error-page.ts';
+import { sendReply, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** The Content Security Policy that restricts the dashboard to same-origin assets and requests. */
@@ -32,7 +34,10 @@ export function findDashboard(): string | undefined {
   return existsSync(join(folder, 'index.html')) ? folder : undefined;
 }
 
-/** Serves the dashboard. Browsers revalidate `index.html` on every load and cache assets as immutable. */
+/**
+ * Serves the dashboard, which also has the page for unknown addresses. Browsers revalidate `index.html` on every load
+ * and cache assets as immutable.
+ */
 export async function dashboardRoute(app: FastifyInstance, { folder }: { folder: string }): Promise<void> {
   await app.register(helmet, {
     contentSecurityPolicy: { useDefaults: false, directives: contentSecurityPolicy },
@@ -49,6 +54,10 @@ export async function dashboardRoute(app: FastifyInstance, { folder }: { folder:
   for (const path of ['/', ...dashboardPages.flatMap((name) => [`/${name}`, `/${name}/*`])]) {
     addReadOnlyRoute(app, path, (request) => renderIndex(folder, toPublicPath(request, '/')));
   }
+  app.setNotFoundHandler(async (request, reply) => {
+    if (!wantsPage(request)) return sendReply(reply, notFoundReply);
+    return sendReply(reply, { ...(await renderIndex(folder, toPublicPath(request, '/'))), status: 404 });
+  });
 }
 
 /** Returns `index.html` with the `<base>` element from which the dashboard derives all of its URLs. */

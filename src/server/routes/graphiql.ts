@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import helmet from '@fastify/helmet';
 import type { FastifyInstance } from 'fastify';
+import { getOperationAST, parse } from 'graphql';
 import { LRUCache } from 'lru-cache';
 import type { Caller } from '../../access/caller.ts';
 import type { Store } from '../../store/store.ts';
@@ -67,16 +68,35 @@ const demoScript = `<script>
   history.replaceState = () => {};
 </script>`;
 
+/**
+ * GraphiQL gives the URL's query a tab of its own only if it has saved tabs, and otherwise shows it in place of the
+ * first example. This script therefore saves the examples first.
+ */
+function renderTabScript(queries: readonly string[]): string {
+  const tabs = queries.map((query, index) => {
+    const name = getOperationAST(parse(query))?.name?.value ?? '';
+    const empty = { variables: null, headers: null, response: null };
+    return { id: `example-${index}`, title: name, operationName: name, query, ...empty };
+  });
+  const state = JSON.stringify({ activeTabIndex: 0, tabs }).replaceAll('<', '\\u003c');
+  return `<script>
+  if (new URLSearchParams(location.search).get('query') && !localStorage.getItem('graphiql:tabState'))
+    localStorage.setItem('graphiql:tabState', JSON.stringify(${state}));
+</script>`;
+}
+
 async function renderPage(example: GraphiqlExample, endpoint: string): Promise<Page> {
   // The module is 9 MB, so it is loaded on demand.
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
+  const queries = createGraphiqlTabs(example);
+  const head = [headerStyle, example.demoInputs ? demoScript : '', renderTabScript(queries)].join('');
   const html = renderGraphiQL({
     title: 'Template Hub',
     endpoint,
     subscriptionsProtocol: 'GRAPHQL_SSE',
-    defaultTabs: createGraphiqlTabs(example).map((query) => ({ query })),
+    defaultTabs: queries.map((query) => ({ query })),
     shouldPersistHeaders: false,
-  }).replace('</head>', `${headerStyle}${example.demoInputs ? demoScript : ''}</head>`);
+  }).replace('</head>', () => `${head}</head>`);
   return { body: Buffer.from(html), policy: buildContentSecurityPolicy(html) };
 }
 

@@ -1,9 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createTokenService } from '../../../src/access/token-service.ts';
+import { Secret } from '../../../src/config/secret.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { Browser } from '../../support/browser.ts';
 import { startIssuer, type TestIssuer } from '../../support/issuer.ts';
 import { apiToken } from '../access/callers.ts';
@@ -142,12 +144,51 @@ describe('OIDC login', () => {
     expect(await readSession(victim)).toBe(401);
   });
 
-  it('returns 403 if the issuer denies the login', async () => {
+  it.each([
+    ['access_denied', 403, 'cancelled or refused'],
+    ['server_error', 503, 'server_error'],
+    ['invalid_scope', 403, 'invalid_scope'],
+    ['<script>', 403, 'unknown error'],
+  ])('explains the error %s of the issuer on a page with a way back', async (error, status, cause) => {
     const browser = new Browser();
-    const started = await browser.send(`${hub.url}/auth/login`);
-    const state = new URL(started.headers.get('location') ?? '').searchParams.get('state');
-    const rejected = `${hub.url}/auth/callback?error=access_denied&state=${state}&iss=${issuer.url}`;
-    expect((await browser.open(rejected)).status).toBe(403);
+    const started = await browser.send(`${hub.url}/auth/login?to=/runs`);
+    const state = new URL(started.headers.get('location') ?? '').searchParams.get('state') ?? '';
+    const query = new URLSearchParams({ error, state, iss: issuer.url });
+    const page = await browser.open(`${hub.url}/auth/callback?${query}`);
+    expect([page.status, page.text]).toEqual([status, expect.stringContaining(cause)]);
+    expect(page.text).toContain('href="/auth/login?to=%2Fruns"');
+  });
+
+  it('names the settings of a client that the issuer rejects, on the page and in the log', async () => {
+    const logger = createSilentLogger();
+    const warn = vi.spyOn(logger, 'warn');
+    const client = { id: 'hub', secret: new Secret('a wrong secret'), scope: 'openid' };
+    const settings = { oidc: createOidcConfig(issuer, { client }) };
+    const other = await startHub({ settings, logger, empty: true });
+    onTestFinished(() => other.close());
+    const page = await new Browser().open(`${other.url}/auth/login`);
+    expect([page.status, page.text]).toEqual([502, expect.stringContaining('OIDC_CLIENT_SECRET')]);
+    expect(JSON.stringify(warn.mock.calls)).toContain('invalid_client');
+    expect(page.text + JSON.stringify(warn.mock.calls)).not.toContain('a wrong secret');
+  });
+
+  it('signs in at an issuer that accepts the secret only in the body', async () => {
+    const accounts = { ada: { groups: ['staff'], clusters: '*' } };
+    const strict = await startIssuer({ accounts, authMethod: 'client_secret_post' });
+    onTestFinished(() => strict.close());
+    const other = await startHub({ settings: { oidc: createOidcConfig(strict) }, empty: true });
+    onTestFinished(() => other.close());
+    expect((await new Browser().open(`${other.url}/auth/login?to=/health/live`)).status).toBe(200);
+  });
+
+  it('keeps errors as JSON for programs, also if they accept HTML', async () => {
+    const { browser } = await signIn();
+    const responses = [
+      await browser.send(`${hub.url}/auth/callback`),
+      await browser.send(`${hub.url}/nope`),
+      await browser.send(`${hub.url}/api/nope`, { headers: { accept: 'text/html, */*' } }),
+    ];
+    for (const response of responses) expect(await response.json()).toHaveProperty('error');
   });
 });
 
