@@ -7,7 +7,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { isStale } from './is-stale.ts';
 import { describeProcessFailure } from './process-failure.ts';
-import { schemaFile, writeSchemaType } from './schema-type.ts';
+import { schemaFile, writeInputTypes, writeSchemaType } from './schema-type.ts';
 
 const root = join(import.meta.dirname, '..');
 const environment = {
@@ -32,6 +32,8 @@ for (const client of ['cli', 'dashboard']) {
   const folder = join(root, 'src', client, 'generated');
   if (isAll || isStale(join(folder, 'introspection.ts'), [schemaFile])) await writeSchemaType(folder);
 }
+const dashboard = join(root, 'src', 'dashboard', 'generated');
+if (isAll || isStale(join(dashboard, 'input-types.ts'), [schemaFile])) await writeInputTypes(dashboard);
 
 /** Runs `prisma generate` with a timeout, because it can hang without its engine. */
 function generate(provider: string): void {

@@ -70,7 +70,7 @@ export const gateTests = {
     'features/clones/storages.',
     'features/families/{aliases,api}.',
     'features/links/transfers.',
-    'dashboard/{outcomes,overview,roster}.',
+    'dashboard/{finding-the-way,outcomes,overview,roster}.',
     'webhooks/events.',
   ],
 } satisfies Record<string, readonly string[]>;

@@ -2,6 +2,7 @@ import type { Clock } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
 import type { Log } from '../lib/log.ts';
 import type { Store } from '../store/store.ts';
+import { addTargetName, findNamedKind } from './audit-names.ts';
 import { describeAuditTarget, isDryRun } from './audit-target.ts';
 import type { Caller } from './caller.ts';
 import { redactInput } from './redaction.ts';
@@ -19,6 +20,8 @@ export interface AuditResult {
   /** Error code, if the action was denied or failed. */
   readonly code?: string;
   readonly runId?: number;
+  /** Database ID of what the action has created, which its input cannot name. */
+  readonly createdId?: number;
 }
 
 /** An action that was denied before it started. */
@@ -59,17 +62,23 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
     record: async ({ caller, clientAddress, action, input }, work, toResult) => {
       const { name: actor, role, tokenId } = caller;
       const event = { actor, role, tokenId, clientAddress, action, input: redactInput(input) };
+      const target = describeAuditTarget(action, input);
       const { id } = await auditEvent.create({
         data: {
           ...event,
-          target: describeAuditTarget(action, input),
+          target: target && findNamedKind(action) ? await addTargetName(store.prisma, target) : target,
           dryRun: isDryRun(action, input),
           at: new Date(clock.now()),
         },
       });
-      const end = async (data: AuditResult) => {
+      const end = async ({ createdId, ...data }: AuditResult) => {
         logger.info({ audit: id, ...event, ...data }, 'Audit');
-        await auditEvent.update({ where: { id }, data: { ...data } }).catch((error: unknown) => {
+        const kind = createdId === undefined ? undefined : findNamedKind(action);
+        const save = async () => {
+          const created = kind && (await addTargetName(store.prisma, `${kind} ${createdId}`));
+          await auditEvent.update({ where: { id }, data: { ...data, target: created } });
+        };
+        await save().catch((error: unknown) => {
           logger.warn({ audit: id, err: error }, 'Failed to record the outcome of an audit event');
         });
       };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { findNamedKind } from './audit-names.ts';
 import { redactText } from './redaction.ts';
 
 /** The input fields that identify a resource, with their labels, in display order. */
@@ -37,7 +38,7 @@ export function describeAuditTarget(action: string, input: unknown): string | nu
     ...fields,
   };
   // A database ID does not reveal its type, but the action does.
-  const id = action.endsWith('Run') ? 'run' : '';
+  const id = action.endsWith('Run') ? 'run' : (findNamedKind(action) ?? '');
   const parts = Object.entries({ ...labels, id }).flatMap(([key, label]) => {
     const values = valuesSchema.parse([named[key]].flat());
     if (values.length === 0) return [];

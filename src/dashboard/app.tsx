@@ -1,13 +1,12 @@
 import type { ComponentType } from 'preact';
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router';
 import { useEffect } from 'preact/hooks';
-import { usePageTitle } from './components/hooks.ts';
 import { NotFound, QueryResult } from './components/query-result.tsx';
 import { Layout } from './layout/layout.tsx';
 import { pages as sections } from './layout/pages.ts';
 import { SignIn } from './layout/sign-in.tsx';
 import { isSignedOut } from './live/connection.ts';
-import { canOpen, isTeacher, session } from './live/session.ts';
+import { accessKey, canOpen, session } from './live/session.ts';
 import { withBasePath } from './live/urls.ts';
 import { ChangesPage } from './pages/changes/changes.tsx';
 import { ClassPage } from './pages/classes/class.tsx';
@@ -69,9 +68,9 @@ export function App({ reopen }: { reopen: () => void }) {
 function Routes() {
   // The key resets a page's state when only a path parameter changes.
   const { path } = useLocation();
-  // The router keeps its page until the URL changes, but signing in can change which pages are allowed.
+  // The router keeps its page until the URL changes, but signing in can change what the user may see.
   return (
-    <Router key={isTeacher.value}>
+    <Router key={accessKey.value}>
       {[...pages].map(([pattern, page]) => (
         <Route
           key={`${pattern} ${path}`}
@@ -91,10 +90,5 @@ function GoToClasses() {
 }
 
 function NotFoundPage() {
-  usePageTitle('Page not found');
-  return (
-    <NotFound text="Page not found">
-      {isTeacher.value ? <a href="/classes">Go to your classes</a> : <a href="/">Go to the overview</a>}
-    </NotFound>
-  );
+  return <NotFound text="Page not found" />;
 }

@@ -5,8 +5,12 @@ import '@fontsource-variable/inter';
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';
+import { isSignedOut } from './live/connection.ts';
+import { clearDrafts } from './live/drafts.ts';
 import { startLiveUpdates } from './live/feed.ts';
-import { canOpen } from './live/session.ts';
+import { refetchAll } from './live/queries.ts';
+import { canOpen, needsSignIn } from './live/session.ts';
+import { listenToTabs, notifyTabs } from './live/tabs.ts';
 import { installLinkResolver } from './live/urls.ts';
 import './styles/base.css';
 import './styles/parts.css';
@@ -19,5 +23,28 @@ installLinkResolver(canOpen);
 applyColorScheme();
 const feed = startLiveUpdates();
 const container = document.querySelector('#app');
+
+function connect(): void {
+  refetchAll();
+  feed.reopen();
+}
+
+async function start(): Promise<void> {
+  isSignedOut.value = await needsSignIn();
+  if (isSignedOut.value) return;
+  connect();
+  // Single sign-on ends with a page load.
+  notifyTabs('signed-in');
+}
+
+/** Removes the page first, because the user can refuse to reload one that has unsaved changes. */
+function forget(): void {
+  if (container) render(null, container);
+  clearDrafts();
+  location.reload();
+}
+
+listenToTabs({ 'signed-in': () => isSignedOut.value && connect(), 'signed-out': forget });
+void start();
 // Render in a separate task, because evaluating the bundle already blocks the page.
 if (container) setTimeout(() => render(<App reopen={() => feed.reopen()} />, container));

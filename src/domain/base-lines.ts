@@ -15,6 +15,8 @@ interface BaseTemplate {
   readonly state: string;
   readonly integrity: string;
   readonly isBaseCopy: boolean;
+  /** The publication that it holds. 0 or absent if it was not published. */
+  readonly classRevision?: number | null;
   /** Empty unless it is a base with a standing order. */
   readonly placements: readonly BasePlacement[];
 }
@@ -42,10 +44,14 @@ export function listBaseLines(
   templates: readonly BaseTemplate[],
   { failures = [], pendingRemovals = [] }: ShownElsewhere = {},
 ): BaseLine[] {
-  const placed = templates.flatMap(({ name, placements }) =>
+  // The bases of two publications have the same name.
+  const named = templates.map((base) =>
+    base.classRevision ? { ...base, name: `${base.name}, revision ${base.classRevision}` } : base,
+  );
+  const placed = named.flatMap(({ name, placements }) =>
     placements.map((placement) => describePlacement(name, placement)),
   );
-  const others = templates.filter(
+  const others = named.filter(
     ({ vmid, node }) => !placed.some((line) => line.vmid === vmid && line.node === node),
   );
   return [...placed, ...others.map(describeTemplate)]

@@ -60,9 +60,7 @@ export async function readKeptImages(
     .toSorted((a, b) => Number(b.since) - Number(a.since) || b.copy.vmid - a.copy.vmid);
   const kept = new Set(rows.map(({ buildId }) => buildId));
   const builds = recorded
-    .filter(
-      ({ history, state, buildId }) => history !== 'RECOVERED' && (state !== 'MISSING' || !kept.has(buildId)),
-    )
+    .filter(({ state, buildId }) => state !== 'MISSING' || !kept.has(buildId))
     .map((row) => readProfile(row));
   return markDeletedBuilds(images, builds);
 }

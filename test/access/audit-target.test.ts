@@ -17,6 +17,7 @@ test.each([
 test.each([
   ['deployClass', 'class 3', { classId: 3 }],
   ['resetStudent', 'class 3', { classId: 3 }],
+  ['revokeToken', 'token 3', { id: '3' }],
   ['cancelReplicationRun', 'run 3', { id: '3' }],
 ])('the audit log describes the database ID that %s receives as %j', (action, target, input) => {
   expect(describeAuditTarget(action, input)).toBe(target);

@@ -16,3 +16,13 @@ test.each([
     listed.map(({ original, isDeletedBuild }) => (isDeletedBuild ? 'deleted' : original.discoveredAt)),
   ).toEqual(expected);
 });
+
+test('a build that a recovery followed stays a deleted build after the next rebuild', () => {
+  const recovered = { original: { ...build(4), history: 'RECOVERED' as const }, until: new Date(5) };
+  const listDeleted = (originals: ReturnType<typeof build>[]) =>
+    markDeletedBuilds([recovered, ...images], originals)
+      .filter(({ isDeletedBuild }) => isDeletedBuild)
+      .map(({ original }) => original.discoveredAt);
+  expect(listDeleted([build(5)])).toEqual([3]);
+  expect(listDeleted([build(3), build(5)])).toEqual([]);
+});

@@ -20,6 +20,7 @@ import { useState } from 'preact/hooks';
 import { compareNames } from '../texts/format.ts';
 import { useListControls } from './hooks.ts';
 import { Pager, usePagination } from './pager.tsx';
+import { useHistoryState } from './use-history-state.ts';
 
 /** Maximum number of rows rendered at once. Lists that the server paginates must not use larger pages. */
 const pageSize = 50;
@@ -61,8 +62,12 @@ interface DataTableProps<Row> {
   readonly sort?: { readonly column: string; readonly isDescending?: boolean };
   /** Called when the user changes the sort order. If set, the caller sorts the rows, such as on the server. */
   changeSort?(sort: DataTableProps<Row>['sort']): void;
+  /** Whether the rows are one page of a longer list. Only `changeSort` can then sort them, with the other pages. */
+  readonly isPartial?: boolean;
   /** Whether a long table has a field that filters the rows by their column values. */
   readonly hasFilter?: boolean;
+  /** The text that the filter starts with. */
+  readonly initialFilter?: string;
   /** Controls to show above the table, such as actions for the selected rows. */
   readonly toolbar?: ComponentChildren;
   /** Content that replaces the table if there are no rows, usually an `EmptyState`. */
@@ -81,10 +86,11 @@ interface DataTableProps<Row> {
 /** Renders a sortable, filterable and paginated table. On phones, each row is a title above its details. */
 export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
   const { label, columns, toolbar, empty, selection } = props;
-  const hasControls = useListControls(props.rows.length);
-  const hasFilter = hasControls && props.hasFilter;
   const table = useTable(props);
-  const { rows, page, pagination } = usePage(table);
+  const hasControls = useListControls(props.rows.length, Boolean(table.store.state.globalFilter));
+  const canSort = props.isPartial ? props.changeSort !== undefined : hasControls;
+  const hasFilter = hasControls && props.hasFilter;
+  const { rows, page, pagination } = usePage(table, label);
   if (props.rows.length === 0 && empty) return <>{empty}</>;
   return (
     <div class="data-table">
@@ -108,7 +114,7 @@ export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
             <tr>
               {selection && <SelectAll table={table} />}
               {columns.map((column) => (
-                <ColumnHeader key={column.name} table={table} column={column} canSort={hasControls} />
+                <ColumnHeader key={column.name} table={table} column={column} canSort={canSort} />
               ))}
             </tr>
           </thead>
@@ -143,10 +149,10 @@ export function DataTable<Row extends RowData>(props: DataTableProps<Row>) {
 }
 
 /** Returns the current page of the sorted and filtered rows. The cursor is a row offset. */
-function usePage<Row extends RowData>(table: Table<Features, Row>) {
+function usePage<Row extends RowData>(table: Table<Features, Row>, label: string) {
   const { rows } = table.getRowModel();
   const { sorting, globalFilter } = table.store.state;
-  const pagination = usePagination(JSON.stringify([sorting, globalFilter]));
+  const pagination = usePagination(`${label} table`, JSON.stringify([sorting, globalFilter]));
   // A live update can remove all rows of the current page.
   const lastStart = Math.max(0, Math.ceil(rows.length / pageSize) - 1) * pageSize;
   const start = Math.min(Number(pagination.after), lastStart);
@@ -157,6 +163,9 @@ function usePage<Row extends RowData>(table: Table<Features, Row>) {
 
 /** Connects a TanStack table to the component's state and props. */
 function useTable<Row extends RowData>({
+  label,
+  isPartial,
+  initialFilter = '',
   rows,
   columns,
   getKey,
@@ -175,10 +184,11 @@ function useTable<Row extends RowData>({
       getColumnCanGlobalFilter: () => true,
     }),
   );
-  const [sorting, setSorting] = useState<SortingState>(
+  const [sorting, setSorting] = useHistoryState<SortingState>(
+    `${label} sorting`,
     sort ? [{ id: sort.column, desc: sort.isDescending ?? false }] : [],
   );
-  const [globalFilter, setGlobalFilter] = useState('');
+  const [globalFilter, setGlobalFilter] = useHistoryState(`${label} filter`, initialFilter);
   const rowSelection = Object.fromEntries([...(selection?.keys ?? [])].map((key) => [key, true] as const));
   table.setOptions((options) => ({
     ...options,
@@ -187,8 +197,12 @@ function useTable<Row extends RowData>({
     state: { sorting, globalFilter, rowSelection },
     getRowId: (row) => String(getKey(row)),
     enableRowSelection: ({ original }) => selection?.canSelect?.(original) ?? true,
-    onGlobalFilterChange: setGlobalFilter,
-    manualSorting: changeSort !== undefined,
+    onGlobalFilterChange: (update) => setGlobalFilter(functionalUpdate(update, globalFilter)),
+    globalFilterFn: (row, column, text: string) =>
+      String(row.getValue<string | number | undefined>(column) ?? '')
+        .toLowerCase()
+        .includes(text.trim().toLowerCase()),
+    manualSorting: changeSort !== undefined || isPartial,
     onSortingChange: (update) => {
       const next = functionalUpdate(update, sorting);
       setSorting(next);

@@ -1,6 +1,6 @@
-import { useState } from 'preact/hooks';
 import type { ConnectionPage } from '../live/client.ts';
 import { formatNumber } from '../texts/format.ts';
+import { useHistoryState } from './use-history-state.ts';
 
 type Page = Pick<ConnectionPage<unknown>, 'pageInfo'> & { readonly totalCount: number };
 
@@ -14,13 +14,16 @@ export interface Pagination {
 
 /**
  * Tracks the current page of a list. Remembers earlier cursors, because the API can only page forwards.
- * Returns to the first page when `listKey` changes.
+ * Returns to the first page when `listKey` changes. `name` must be unique within the page.
  */
-export function usePagination(listKey: string): Pagination {
-  const [{ key, cursors }, setCursors] = useState<{ key: string; cursors: (string | null)[] }>({
-    key: listKey,
-    cursors: [],
-  });
+export function usePagination(name: string, listKey = ''): Pagination {
+  const [{ key, cursors }, setCursors] = useHistoryState<{ key: string; cursors: (string | null)[] }>(
+    `${name} pages`,
+    {
+      key: listKey,
+      cursors: [],
+    },
+  );
   const stack = key === listKey ? cursors : [];
   return {
     after: stack.at(-1) ?? null,

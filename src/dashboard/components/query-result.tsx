@@ -1,6 +1,8 @@
 import { SearchX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import type { QueryState } from '../live/queries.ts';
+import { isTeacher } from '../live/session.ts';
+import { usePageTitle } from './hooks.ts';
 
 interface QueryResultProps<Data> {
   readonly result: QueryState<Data> & { refetch(): Promise<void> };
@@ -33,12 +35,19 @@ export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) 
   );
 }
 
+/** Says that an address leads nowhere. `children` is the way back, by default a link to the user's first page. */
 export function NotFound({ text, children }: { text: string; children?: ComponentChildren }) {
+  usePageTitle(text);
+  const home = isTeacher.value ? (
+    <a href="/classes">Go to your classes</a>
+  ) : (
+    <a href="/">Go to the overview</a>
+  );
   return (
     <div class="empty empty-state">
       <SearchX />
       <h1>{text}</h1>
-      {children}
+      {children ?? home}
     </div>
   );
 }

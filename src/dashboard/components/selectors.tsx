@@ -28,6 +28,15 @@ export function FilterSelect(props: SelectProps) {
   return <Select {...props} choices={[['', 'All'], ...props.choices]} />;
 }
 
+export function TextFilter({ label, value = '', change }: Omit<SelectProps, 'choices'>) {
+  return (
+    <label>
+      {label}
+      <input type="search" value={value} onInput={({ currentTarget }) => change(currentTarget.value)} />
+    </label>
+  );
+}
+
 /** Renders a cluster filter if there are several clusters or the filter is active. */
 export function ClusterFilter({ value, change }: Pick<SelectProps, 'value' | 'change'>) {
   const choices = Object.entries(useClusterNames());

@@ -6,8 +6,8 @@ interface SheetProps {
   readonly children: ComponentChildren;
   /** Additional buttons to show next to the Close button. */
   readonly actions?: ComponentChildren;
-  /** An `aside` is a side panel. A `palette` shows only its children, and no title or buttons. */
-  readonly layout?: 'aside' | 'palette';
+  /** An `aside` is a side panel. A `palette` shows only its children, and no title or buttons. A `cover` hides the page. */
+  readonly layout?: 'aside' | 'palette' | 'cover';
   /**
    * Describes what closing the dialog would lose, such as "your changes". A click beside the dialog then does nothing,
    * and Escape and leaving the page must be confirmed.
@@ -50,12 +50,18 @@ export function Sheet({ title, children, actions, layout, unsaved, onClose }: Sh
     if (!onClose || (unsaved !== undefined && !isWarned)) event.preventDefault();
     setWarned(unsaved !== undefined);
   };
+  const closed = () => {
+    if (isRemoved.current) return;
+    // Browsers let a page refuse only the first Escape, so a dialog that must stay is opened again.
+    if (onClose) onClose();
+    else dialog.current?.showModal();
+  };
   return (
     <dialog
       ref={dialog}
       class={`sheet ${layout ?? ''}`}
       aria-labelledby={heading}
-      onClose={() => isRemoved.current || onClose?.()}
+      onClose={closed}
       onCancel={cancel}
       onInput={() => setWarned(false)}
       onPointerDown={(event) => (isPressedOutside.current = event.target === dialog.current)}

@@ -94,7 +94,10 @@ function isTyping(target: EventTarget | null): boolean {
 }
 
 const shortcutDescriptions = [
-  ['Ctrl K', 'Search for a page, template, family, cluster, class, student VM or run'],
+  [
+    'Ctrl K',
+    'Search for a page, template, replica, family, cluster, class, student VM, run, token or webhook',
+  ],
   ['/', 'Search on this page'],
   ['j', 'Next row'],
   ['k', 'Previous row'],

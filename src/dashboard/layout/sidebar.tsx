@@ -1,11 +1,11 @@
-import { BookOpen, Braces, Keyboard, Menu, X } from 'lucide-preact';
+import { BookOpen, Keyboard, Menu, X } from 'lucide-preact';
 import { useLocation } from 'preact-iso/router';
 import { useRef } from 'preact/hooks';
 import { DocsLink } from '../components/page.tsx';
 import icon from '../icon.svg';
-import { printMainQuery } from '../live/queries.ts';
 import { hasGraphiql } from '../live/session.ts';
 import { withBasePath } from '../live/urls.ts';
+import { GraphiqlLink } from './graphiql-link.tsx';
 import { listPages } from './pages.ts';
 import { overlay } from './shortcuts.tsx';
 
@@ -62,26 +62,5 @@ export function Drawer() {
         <Sidebar />
       </dialog>
     </>
-  );
-}
-
-/**
- * Renders a link that opens the page's main query in GraphiQL. The URL is built only when the user focuses or
- * presses the link.
- */
-function GraphiqlLink() {
-  const updateHref = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
-    currentTarget.href = withBasePath(`/graphiql?${new URLSearchParams({ query: printMainQuery() })}`);
-  };
-  return (
-    <a
-      href="/graphiql"
-      title="Edit and run this page’s query"
-      onPointerDown={updateHref}
-      onFocus={updateHref}
-    >
-      <Braces />
-      Open in GraphiQL
-    </a>
   );
 }

@@ -5,7 +5,7 @@ import { Sheet } from '../components/sheet.tsx';
 import { hasFailed } from '../live/outcome.ts';
 import { findSignInOptions, signIn, type SignInOptions } from '../live/session.ts';
 
-/** Shows the sign-in form as an overlay, preserving page state. */
+/** Shows the sign-in form in front of the page, which it hides but preserves. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
   const [token, setToken] = useState('');
   const { failure, run } = useAction({ showsFailure: true });
@@ -17,7 +17,7 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
     if (!hasFailed(await run(() => signIn(token)))) onSignedIn();
   };
   return (
-    <Sheet title="Sign in">
+    <Sheet title="Sign in" layout="cover">
       <p>{advice ?? 'This server requires authentication.'}</p>
       <form onSubmit={(event) => void submit(event)}>
         <label class="field">

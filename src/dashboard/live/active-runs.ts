@@ -4,7 +4,7 @@ import { graphql } from './graphql.ts';
 import { patchActiveRuns } from './patch-runs.ts';
 import { createLiveQuery } from './queries.ts';
 
-const activeRunsDocument = graphql(
+export const activeRunsDocument = graphql(
   `
     query ActiveRuns {
       running: replicationRuns(status: RUNNING, first: 50) {
@@ -25,6 +25,7 @@ const activeRunsDocument = graphql(
 /** A live query for running and queued runs, shared by the header and all pages. */
 export const activeRuns = createLiveQuery<readonly RunRow[]>({
   kinds: ['runs', 'clusters'],
+  isDeferred: true,
   fetch: async () => {
     const { running, queued } = await send(activeRunsDocument, {});
     return [...running.nodes, ...queued.nodes];

@@ -9,7 +9,7 @@ import { withBasePath } from './urls.ts';
 /** Interval for refetching all queries while the stream is disconnected. */
 const pollIntervalMs = 5000;
 
-/** Starts live updates from the activity stream, with polling as a fallback. */
+/** Prepares live updates from the activity stream, with polling as a fallback. `reopen` starts the stream. */
 export function startLiveUpdates(): Feed {
   setInterval(() => {
     if (disconnectedSince.peek() !== undefined && !isSignedOut.peek() && !document.hidden) refetchAll();
@@ -47,7 +47,6 @@ function openFeed(query: string, emit: (event: StreamEvent) => void): Feed {
   });
   const post = (message: TabMessage) => port.postMessage(message);
   const reopen = () => post({ url: withBasePath('/graphql'), query });
-  reopen();
   addEventListener('pagehide', () => post('bye'));
   // A page restored from the back/forward cache is no longer registered with the worker.
   addEventListener('pageshow', ({ persisted }) => {

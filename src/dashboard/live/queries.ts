@@ -1,4 +1,3 @@
-import { print } from '@0no-co/graphql.web';
 import { batch, signal, type ReadonlySignal } from '@preact/signals';
 import type { TadaDocumentNode } from 'gql.tada';
 import { useEffect, useMemo } from 'preact/hooks';
@@ -23,8 +22,8 @@ export interface LiveQueryOptions<Data> {
   patch?(data: Data, activity: Activity): Data | undefined;
   /** Reuses unchanged objects from the previous result to avoid re-rendering them. */
   reuse?(cached: Data, result: Data): Data;
-  /** Prints the query as a standalone document for GraphiQL. */
-  printDocument?(): string;
+  /** Whether the first fetch waits for `refetchAll`, as it must until the user is known to be signed in. */
+  readonly isDeferred?: boolean;
 }
 
 /** A query that stays up to date until it is closed. */
@@ -45,7 +44,6 @@ interface ActiveQuery {
   refetch(): Promise<void>;
   /** Schedules a refetch after a short delay. Repeated calls during the delay are coalesced. */
   scheduleRefetch(): void;
-  printDocument?(): string;
 }
 
 const activeQueries = new Set<ActiveQuery>();
@@ -97,7 +95,6 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
   };
   const self: ActiveQuery = {
     refetch,
-    printDocument: options.printDocument,
     scheduleRefetch,
     onActivity: (activity, changedKinds) => {
       if (inFlight) pendingEvents.push(activity);
@@ -110,7 +107,7 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
   };
   const poll = kinds.includes('clusters') ? setInterval(scheduleRefetch, clusterPollMs) : undefined;
   activeQueries.add(self);
-  void refetch();
+  if (!options.isDeferred) void refetch();
   return {
     state,
     refetch,
@@ -139,12 +136,6 @@ export function scheduleRefetchAll(): void {
   for (const query of activeQueries) query.scheduleRefetch();
 }
 
-/** Returns the text of the longest active query (assumed to be the page's main query), or an empty string. */
-export function printMainQuery(): string {
-  const documents = [...activeQueries].map((query) => query.printDocument?.() ?? '');
-  return documents.reduce((longest, other) => (other.length > longest.length ? other : longest), '');
-}
-
 /** Runs a live query while the component is mounted. `inputs` must list every dependency of `options`. */
 export function useLiveQuery<Data>(
   options: LiveQueryOptions<Data>,
@@ -166,7 +157,6 @@ export function useQuery<Data, Variables extends object>(
   const options: LiveQueryOptions<Data> = {
     ...refreshOptions,
     fetch: () => send(document, variables),
-    printDocument: () => printQuery(document, variables),
   };
   const { state, refetch } = useLiveQuery(options, [document, JSON.stringify(variables)]);
   return { ...state.value, refetch };
@@ -179,29 +169,6 @@ export function useAllPages<Row>(
 ): QueryState<Row[]> & Pick<LiveQuery<Row[]>, 'refetch'> {
   const fetchPage = async (after: string | null) => (await send(document, { after })).page;
   const fetch = async () => (await collectPages(fetchPage, Infinity)).rows;
-  const { state, refetch } = useLiveQuery({ kinds, fetch, printDocument: () => print(document) }, [document]);
+  const { state, refetch } = useLiveQuery({ kinds, fetch }, [document]);
   return { ...state.value, refetch };
-}
-
-/** Prints a standalone, formatted query with the variable values inlined as defaults. */
-export function printQuery<Data, Variables extends object>(
-  document: TadaDocumentNode<Data, Variables>,
-  variables: Variables,
-): string {
-  return Object.entries(variables).reduce((filled, [name, value]) => {
-    if (value === null || value === undefined) return filled;
-    const declared = new RegExp(`\\$${name}: ?([\\w![\\]]+)`);
-    return filled.replace(declared, (all, type: string) => `${all} = ${printValue(value, type)}`);
-  }, print(document));
-}
-
-/** Prints a GraphQL literal. Unlike in JSON, field names and enum values are unquoted. */
-function printValue(value: unknown, type: string): string {
-  if (Array.isArray(value)) return `[${value.map((item) => printValue(item, type)).join(', ')}]`;
-  if (typeof value === 'object' && value !== null) {
-    const fields = Object.entries(value).map(([name, item]) => `${name}: ${printValue(item, type)}`);
-    return `{${fields.join(', ')}}`;
-  }
-  const isEnum = typeof value === 'string' && !/String|ID|DateTime|Where/.test(type);
-  return isEnum ? value : JSON.stringify(value);
 }

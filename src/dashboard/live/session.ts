@@ -5,6 +5,7 @@ import { clearDrafts } from './drafts.ts';
 import { graphql, type ResultOf } from './graphql.ts';
 import { fail, succeeded, type Outcome } from './outcome.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
+import { notifyTabs } from './tabs.ts';
 import { withBasePath } from './urls.ts';
 
 const sessionDocument = graphql(`
@@ -40,6 +41,7 @@ type Role = (typeof roles)[number];
 /** The current user and server information. Refetched after sign-in and when a cluster changes. */
 export const session = createLiveQuery<Session>({
   kinds: ['clusters'],
+  isDeferred: true,
   fetch: async (onPartial) => {
     const data = await send(sessionDocument, {});
     // Teachers may not ask for links, and no page has to wait for the answer.
@@ -64,6 +66,18 @@ export function canActAs(role: Role): boolean {
 export function canActEverywhereAs(role: Role): boolean {
   return canActAs(role) && sessionData.value?.viewer.clusterIds === null;
 }
+
+/** Whether the user administers all clusters, and may therefore see tokens, webhooks and the audit log. */
+export const isHubAdmin = computed(() => {
+  const viewer = sessionData.value?.viewer;
+  return viewer?.role === 'ADMIN' && viewer.clusterIds === null;
+});
+
+/** Changes when a sign-in changes what the user may see. What a page holds must not outlast it. */
+export const accessKey = computed(() => {
+  const { role, clusterIds, name } = sessionData.value?.viewer ?? {};
+  return JSON.stringify([role, clusterIds, role === 'TEACHER' && name]);
+});
 
 export const hasLinks = computed(() => Boolean(sessionData.value?.links?.length));
 
@@ -104,6 +118,7 @@ export async function signIn(pasted: string): Promise<Outcome> {
   }
   isSignedOut.value = false;
   refetchAll();
+  notifyTabs('signed-in');
   return succeeded;
 }
 
@@ -116,7 +131,7 @@ export async function ensureSession(token: string): Promise<void> {
   if (!response?.ok) await signIn(token);
 }
 
-/** Ends the session and redirects to the single sign-on logout URL or the home page. */
+/** Ends the session in all tabs, and at the single sign-on provider. */
 export async function signOut(): Promise<Outcome> {
   const headers = { accept: 'application/json' };
   const response = await requestAuth('/auth/logout', { method: 'POST', headers });
@@ -125,9 +140,26 @@ export async function signOut(): Promise<Outcome> {
     return fail(`${reason} You may still be signed in, so sign out again.`);
   }
   clearDrafts();
+  notifyTabs('signed-out');
   const { next }: { next?: string } = await response.json().catch(() => ({}));
-  location.assign(next ?? withBasePath('/'));
+  leave(next);
   return succeeded;
+}
+
+/**
+ * Opens the provider's logout page in another tab, because a provider returns only to addresses that were registered
+ * for that purpose. This tab stays with us, unless the browser blocks the other one.
+ */
+function leave(next: string | undefined): void {
+  const home = withBasePath('/');
+  const isDone = next === undefined || next === home || open(next) !== null;
+  location.assign(isDone ? home : next);
+}
+
+/** Returns whether the user must sign in. Any other request would be recorded as denied. */
+export async function needsSignIn(): Promise<boolean> {
+  const response = await requestAuth('/auth/session');
+  return response?.status === 401;
 }
 
 export interface SignInOptions {

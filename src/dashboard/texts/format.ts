@@ -2,6 +2,8 @@
 import { filesize } from 'filesize';
 import prettyMs from 'pretty-ms';
 
+export { compareNames } from '../../domain/natural-order.ts';
+
 const integerFormat = new Intl.NumberFormat(undefined, { maximumFractionDigits: 0 });
 const ageFormat = new Intl.RelativeTimeFormat(undefined, { numeric: 'auto', style: 'short' });
 const dateTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'medium' });
@@ -17,9 +19,6 @@ const units = [
   ['minute', 60],
   ['second', 1],
 ] as const;
-
-/** Compares names in natural order, so that pve2 sorts before pve10. */
-export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 export function formatNumber(value: number): string {
   return integerFormat.format(value);

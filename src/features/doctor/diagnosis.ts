@@ -224,12 +224,18 @@ function checkMembers(result: RequestResult<ClusterStatus>): CheckResult[] {
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
   const count = `${members.length - offline.length} of ${members.length} nodes online`;
-  if (!quorate)
-    return [
-      fail('NO_QUORUM', `the cluster has no quorum and cannot accept changes (${count})`, ['pvecm status']),
-    ];
-  if (offline.length > 0)
-    return [{ ...warn('NODE_OFFLINE', `offline: ${offline.join(', ')}`), nodes: offline }];
+  const [verb, them] = offline.length === 1 ? ['is', 'it'] : ['are', 'them'];
+  const outage = `${offline.join(', ')} ${verb} offline`;
+  const advice = `start ${them}, or repair the network between the nodes`;
+  if (!quorate) {
+    const cause = offline.length > 0 ? `. ${outage}: ${advice}` : '';
+    const message = `the cluster has no quorum and cannot accept changes (${count})${cause}`;
+    return [fail('NO_QUORUM', message, ['pvecm status'])];
+  }
+  if (offline.length > 0) {
+    const message = `${outage}, so nothing is copied to or from ${them}: ${advice}`;
+    return [{ ...warn('NODE_OFFLINE', message, ['pvecm status']), nodes: offline }];
+  }
   return [pass(members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`)];
 }
 

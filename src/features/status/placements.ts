@@ -237,7 +237,9 @@ function describeCopy(
   const message = `${formatTemplate(original)}: ${reason ?? (isPlanned ? placement.reason : problem.message)}`;
   // A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out.
   const isRuledOut = code !== 'ON_DEMAND' && isDerivable({ code });
-  const helps = status !== 'WAITING' && status !== 'IN_PROGRESS' && !isRuledOut;
+  // A request ends the wait for a schedule or after a cancellation, but not the wait for the end of quiet hours.
+  const canHasten = isPlanned && !placement.isImminent && !policy?.quietHours.length;
+  const helps = (canHasten || (status !== 'WAITING' && status !== 'IN_PROGRESS')) && !isRuledOut;
   const plain = createRemedy(isHeldUp || retry ? 'Retry' : 'Replicate now', run);
   const replaces = failure?.kind === 'REPLICA' && unusable?.state === 'PRESENT';
   const remedy = replaces

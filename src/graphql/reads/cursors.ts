@@ -78,7 +78,7 @@ function listEnumValues(type: string): string[] | undefined {
   return types[type] && Object.keys(types[type]);
 }
 
-function invalidCursor(): RequestError {
+export function invalidCursor(): RequestError {
   return new RequestError(
     'BAD_USER_INPUT',
     'Invalid cursor for this list and sort order. Use "endCursor" or "startCursor" from a page of the same query.',

@@ -6,6 +6,7 @@ import type { Store } from '../../store/store.ts';
 import { getColumn } from '../../store/tables.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
+import { sliceOrder, type ComputedOrder } from './computed-order.ts';
 import { getDelegate } from './conditions.ts';
 import { isAfter, readCursor, writeCursor, type Order, type SortKey } from './cursors.ts';
 import { isDefined } from './filters.ts';
@@ -23,6 +24,8 @@ interface PagedList<Model extends keyof PrismaTypes> {
   readonly where?: PrismaTypes[Model]['Where'];
   /** Sort columns. Ties, and lists without an order, are sorted by ascending ID. */
   readonly orders?: readonly Order[];
+  /** Replaces `orders`. It must rank exactly the rows that match `where`. */
+  readonly computedOrder?: ComputedOrder;
   /** The columns to load for a type that would load whole rows. The Prisma plugin adds the selected relations. */
   readonly select?: PrismaTypes[Model]['Select'];
 }
@@ -37,34 +40,50 @@ export const rowPaths = [['nodes'], ['edges', 'node']];
  * @throws {RequestError} `BAD_USER_INPUT` for conflicting arguments, or an invalid page size or cursor.
  */
 export async function resolvePage<Model extends keyof PrismaTypes>(
-  { model, where = {}, orders = [], select }: PagedList<Model>,
+  { model, where = {}, orders = [], computedOrder, select }: PagedList<Model>,
   {
     args,
     context,
     info,
   }: { args: DefaultConnectionArguments; context: GraphqlContext; info: GraphQLResolveInfo },
 ) {
+  type Row = PrismaTypes[Model]['Shape'];
   const { store, unlimited } = context;
   checkPage(args, unlimited);
   const size = args.first ?? args.last ?? (unlimited ? allRows : pageSize.default);
   const backward = isDefined(args.before) || isDefined(args.last);
-  const cursor = args.after ?? args.before;
+  const cursor = args.after ?? args.before ?? undefined;
   const keys = listSortKeys(store, model, orders);
-  const readOrder = backward ? keys.map(reverse) : keys;
   const keyColumns = Object.fromEntries(keys.map(({ column }) => [column, true]));
   const query = queryFromInfo({ context, info, paths: rowPaths, select: keyColumns });
+  const columns = select ? { select: { ...select, ...keyColumns, ...query.include } } : query;
+  const delegate = getDelegate<Row>(store, model);
+  // The extra row shows whether another page follows.
+  const take = size + 1;
 
-  const delegate = getDelegate<PrismaTypes[Model]['Shape']>(store, model);
-  const found = await delegate.findMany({
-    ...(select ? { select: { ...select, ...keyColumns, ...query.include } } : query),
-    where: isDefined(cursor) ? { AND: [where, isAfter(readCursor(cursor, keys), readOrder)] } : where,
-    orderBy: readOrder.map(toOrderBy),
-    // The extra row shows whether another page follows.
-    take: size + 1,
-  });
+  const readByColumns = async () => {
+    const readOrder = backward ? keys.map(reverse) : keys;
+    const rows = await delegate.findMany({
+      ...columns,
+      where: isDefined(cursor) ? { AND: [where, isAfter(readCursor(cursor, keys), readOrder)] } : where,
+      orderBy: readOrder.map(toOrderBy),
+      take,
+    });
+    return { hasMore: rows.length > size, edges: rows.slice(0, size).map((node) => new Edge(node, keys)) };
+  };
+  const readByRanks = async (order: ComputedOrder) => {
+    const slice = sliceOrder(order, { cursor, backward, take });
+    const shown = slice.slice(0, size);
+    const rows = await delegate.findMany({ ...columns, where: { id: { in: shown.map(({ id }) => id) } } });
+    const byId = new Map<unknown, Row>(rows.map((row) => [Reflect.get(row, 'id'), row]));
+    const edges = shown.flatMap(({ id, cursor }) => {
+      const node = byId.get(id);
+      return node ? [{ node, cursor }] : [];
+    });
+    return { hasMore: slice.length > size, edges };
+  };
 
-  const hasMore = found.length > size;
-  const edges = found.slice(0, size).map((node) => new Edge(node, keys));
+  const { hasMore, edges } = await (computedOrder ? readByRanks(computedOrder) : readByColumns());
   if (backward) edges.reverse();
   return {
     edges,

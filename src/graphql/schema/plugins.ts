@@ -29,6 +29,10 @@ const withRun = z.union([
   z.object({ run: run.nullish() }).transform(({ run: startedRun }) => startedRun?.id),
 ]);
 
+const withId = z.object({ id: z.int() }).transform(({ id }) => id);
+/** The ID of a new webhook or token. */
+const createdRow = z.union([withId, z.object({ row: withId }).transform(({ row }) => row)]);
+
 type Resolver<Types extends SchemaTypes> = GraphQLFieldResolver<unknown, Types['Context'], object>;
 
 declare global {
@@ -81,7 +85,12 @@ class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
       const { audit, caller, clientAddress } = context as GraphqlContext;
       const input = 'input' in args ? args.input : undefined;
       const work = async (): Promise<unknown> => resolve(parent, args, context, info);
-      return audit ? audit.record({ caller, clientAddress, action, input }, work, toOutcome) : work();
+      if (!audit) return work();
+      return audit.record({ caller, clientAddress, action, input }, work, (settled) => {
+        const isCreation = action.startsWith('create') && 'result' in settled;
+        const created = isCreation ? payload.parse(settled.result).result : undefined;
+        return { ...toOutcome(settled), createdId: createdRow.safeParse(created).data };
+      });
     };
   }
 }

@@ -3,6 +3,7 @@
  * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
  * including those on nodes that are offline.
  */
+import { stripReplicaSuffix } from '../../domain/replica-name.ts';
 import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -23,10 +24,7 @@ export function formatOriginalToken(generation: string): string {
   return `original-${generation}`;
 }
 
-/** Returns the name of the original that a replica with the default name was copied from. */
-export function stripReplicaSuffix(name: string): string {
-  return name.replace(/-replica(?:-.+)?$/, '');
-}
+export { stripReplicaSuffix };
 
 /** Returns the name of a replica's lost original. */
 export function readLostName({ name, sourceProfile }: Pick<TemplateRow, 'name' | 'sourceProfile'>): string {

@@ -95,6 +95,9 @@ const orders = [
     { field: 'VMID', direction: 'DESC' },
   ],
   [{ field: 'STATE', direction: 'DESC' }],
+  [{ field: 'LINEAGE', direction: 'ASC' }],
+  [{ field: 'LINEAGE', direction: 'DESC' }],
+  [{ field: 'ROLE', direction: 'DESC' }],
   [{ field: 'DISK_BYTES', direction: 'ASC' }],
   [{ field: 'DISK_BYTES', direction: 'DESC' }],
 ];
@@ -117,6 +120,36 @@ test.each(orders)(
     expect(await collect((after) => readTemplates({ orderBy, first: 2, after }), 'next')).toEqual(whole);
     expect(await collect((before) => readTemplates({ orderBy, last: 2, before }), 'previous')).toEqual(whole);
     await deleteTemplates();
+  },
+);
+
+test.each([
+  ['LINEAGE', 'ASC', 'alpine web-9 z-pve2 z-pve10 Web-10 x-base'],
+  ['LINEAGE', 'DESC', 'x-base Web-10 web-9 z-pve2 z-pve10 alpine'],
+  ['ROLE', 'ASC', 'alpine web-9 Web-10 z-pve2 z-pve10 x-base'],
+])('%s %s has one order across its pages', async (field, direction, expected) => {
+  const copy = { isReplica: true, sourceVmid: 100 };
+  const rows = [
+    { name: 'z-pve10', vmid: 104, node: 'pve10', ...copy },
+    { name: 'Web-10', vmid: 101 },
+    { name: 'x-base', vmid: 105, isClassTemplate: true, ...copy },
+    { name: 'web-9', vmid: 100 },
+    { name: 'z-pve2', vmid: 103, node: 'pve2', ...copy },
+    { name: 'alpine', vmid: 102 },
+  ];
+  const names = new Map<number, string>();
+  for (const data of rows) names.set((await hub.store.prisma.template.create({ data })).id, data.name);
+  const orderBy = [{ field, direction }];
+  const ids = await collect((after) => readTemplates({ orderBy, first: 2, after }), 'next');
+  await deleteTemplates();
+  expect(ids.map((id) => names.get(id)).join(' ')).toBe(expected);
+});
+
+test.each(['orderBy: [{ field: ROLE }, { field: VMID }]', 'orderBy: { field: LINEAGE }, after: "WzFd"'])(
+  'templates(%s) is refused',
+  async (args) => {
+    const { errors } = await hub.query(`{ templates(${args}) { totalCount } }`);
+    expect(errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
   },
 );
 

@@ -194,6 +194,7 @@ const detailsDocument = graphql(
           state
           integrity
           isBaseCopy
+          classRevision
           placements {
             node
             nodeState

@@ -11,12 +11,18 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import type { ChangeRow } from '../../live/fragments.ts';
 import { succeeded } from '../../live/outcome.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { formatDateTime, formatDay, formatTime, pluralize } from '../../texts/format.ts';
 import { changeLabels } from '../../texts/states.ts';
 import { exporters, type ExportFormat } from './export.ts';
 import { advanceVisit, groupByDay, parseVisit, serializeVisit } from './history.ts';
-import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } from './query.ts';
+import {
+  changesDocument,
+  collectChanges,
+  invalidVmid,
+  readChangeFilter,
+  type ChangeFilter,
+} from './query.ts';
 import './changes.css';
 
 /** Shows the template change history, grouped by day. */
@@ -24,9 +30,9 @@ export function ChangesPage() {
   const [query, change] = useSearchParams();
   const [{ before }] = useState(recordVisit);
   const filter = readChangeFilter(query, before);
-  const pagination = usePagination(JSON.stringify(filter));
+  const pagination = usePagination('Activity', JSON.stringify(filter));
   const variables = { ...filter, first: 50, after: pagination.after };
-  const result = useQuery(changesDocument, variables, { kinds: ['changes'] });
+  const result = usePageQuery(changesDocument, variables, { kinds: ['changes'] });
   const isFiltered = Object.values(filter).some((value) => value !== null);
   const hasControls = useListControls(result.data?.templateChanges.totalCount, isFiltered);
   return (
@@ -58,7 +64,9 @@ export function ChangesPage() {
                   {isFiltered ? 'Show all activity' : 'View clusters'}
                 </a>
               }
-            />
+            >
+              {filter.vmid === invalidVmid && 'A VMID is a number from 100 to 999999999.'}
+            </EmptyState>
           ) : (
             <>
               <Timeline changes={page.nodes} />

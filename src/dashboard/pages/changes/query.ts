@@ -2,6 +2,7 @@ import { isOption } from '../../actions/input-parsers.ts';
 import { collectPages, send } from '../../live/client.ts';
 import { changeFields, type ChangeRow } from '../../live/fragments.ts';
 import { graphql, type VariablesOf } from '../../live/graphql.ts';
+import { parseNumber } from '../../live/template-search.ts';
 import { changeLabels } from '../../texts/states.ts';
 
 export const changesDocument = graphql(
@@ -49,16 +50,18 @@ export function collectChanges(filter: ChangeFilter): Promise<{ rows: ChangeRow[
   }, maxExportRows);
 }
 
+/** Stands for a text that is no VMID, and matches nothing. */
+export const invalidVmid = -1;
+
 /** Reads the filter from URL parameters. `visit` is the end of the previous visit, in epoch milliseconds. */
 export function readChangeFilter(
   { kind, cluster, vmid, since }: Readonly<Record<string, string>>,
   visit: number | undefined,
 ): ChangeFilter {
-  const number = Number(vmid);
   return {
     kinds: isOption(changeLabels, kind) ? [kind] : null,
     clusterId: cluster || null,
-    vmid: Number.isSafeInteger(number) && number > 0 ? number : null,
+    vmid: vmid?.trim() ? (parseNumber(vmid) ?? invalidVmid) : null,
     since: since === 'visit' && visit !== undefined ? new Date(visit).toISOString() : null,
   };
 }

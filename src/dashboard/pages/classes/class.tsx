@@ -11,7 +11,7 @@ import { formatReason, Lines } from '../../components/plan-lines.tsx';
 import { RunProgress } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { canActAs, isTeacher } from '../../live/session.ts';
 import { pluralize } from '../../texts/format.ts';
 import { runKindLabels } from '../../texts/states.ts';
@@ -36,7 +36,7 @@ import { Students, type ClassDialog } from './students.tsx';
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
   const number = Math.max(0, parseInteger(useRoute().params['id'] ?? ''));
-  const result = useQuery(
+  const result = usePageQuery(
     classDocument,
     { id: String(number) },
     { kinds: ['classes', 'templates', 'clusters'] },

@@ -5,6 +5,7 @@ import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useOfferedQuery } from '../../live/page-query.ts';
 import { useAllPages } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { ClassTag } from './class.tsx';
@@ -50,6 +51,7 @@ const emptyTitles = { active: 'No classes yet', deleted: 'No deleted classes' };
 /** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
   const [query, change] = useSearchParams();
+  useOfferedQuery(classesDocument);
   const result = useAllPages(classesDocument, ['classes', 'clusters']);
   if (query['new'] && canActAs('TEACHER')) return <NewClass />;
   const view = query['view'] === 'deleted' ? 'deleted' : 'active';

@@ -71,6 +71,7 @@ export const classDocument = graphql(
           state
           integrity
           isBaseCopy
+          classRevision
           placements {
             node
             nodeState

@@ -21,8 +21,7 @@ interface ClusterActionsProps {
 /** Renders the buttons that scan a cluster and start, pause or resume its replication. */
 export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
   const [isReplicating, setReplicating] = useState(false);
-  // "Open in GraphiQL" should open the cluster's query, not this one.
-  const originals = useLiveQuery({ ...originalsQuery, printDocument: undefined }).state.value.data;
+  const originals = useLiveQuery(originalsQuery).state.value.data;
   const hasWork = originals?.rows.some((row) => row.clusterId === cluster.clusterId && isReadyToCopy(row));
   const input = { clusterId: cluster.clusterId };
   const run = async (document: TadaDocumentNode<{ payload: unknown }, { input: typeof input }>) => {

@@ -10,6 +10,7 @@ import { Details } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age, createAgeColumn, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { formatBytes, formatDateTime, formatDuration } from '../../texts/format.ts';
@@ -27,7 +28,7 @@ const viewLabels = { state: 'State', policy: 'Replication policy' };
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
   const tabs = useTabs(viewLabels, 'state');
-  const result = useQuery(clusterDocument, { clusterId }, { kinds: ['clusters', 'templates'] });
+  const result = usePageQuery(clusterDocument, { clusterId }, { kinds: ['clusters', 'templates'] });
   usePageTitle(result.data?.cluster?.name ?? clusterId);
   const { view } = tabs;
   return (

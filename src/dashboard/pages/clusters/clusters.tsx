@@ -7,7 +7,7 @@ import { Details } from '../../components/snippet.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(
@@ -25,7 +25,7 @@ const clustersDocument = graphql(
 /** Lists all clusters with their status. */
 export function ClustersPage() {
   usePageTitle('Clusters');
-  const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
+  const result = usePageQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
   return (
     <QueryResult result={result}>
       {({ clusters }) =>

@@ -6,7 +6,7 @@ import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import type { RunRow } from '../../live/fragments.ts';
 import type { ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { ImageAge } from './builds.tsx';
 import { buildRefreshOptions, familiesDocument } from './documents.ts';
@@ -18,7 +18,7 @@ import './families.css';
 export function FamiliesPage() {
   const { route } = useLocation();
   const [query, change] = useSearchParams();
-  const result = useQuery(familiesDocument, {}, buildRefreshOptions);
+  const result = usePageQuery(familiesDocument, {}, buildRefreshOptions);
   const isNew = Boolean(query['new']) && canEditFamilies();
   const origin = query['new'] === 'image' ? 'image' : 'templates';
   const create = canEditFamilies() && (

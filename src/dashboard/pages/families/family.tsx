@@ -10,7 +10,7 @@ import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import { hasFailed } from '../../live/outcome.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { pluralize } from '../../texts/format.ts';
@@ -41,7 +41,7 @@ import './families.css';
 /** Shows the name to clone, the versions and the settings of a family. Lookups and history are behind a disclosure. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
-  const result = useQuery(familyDocument, { name }, buildRefreshOptions);
+  const result = usePageQuery(familyDocument, { name }, buildRefreshOptions);
   return (
     <QueryResult result={result}>
       {({ family }) =>

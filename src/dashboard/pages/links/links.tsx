@@ -12,6 +12,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
+import { useOfferedQuery } from '../../live/page-query.ts';
 import { refetchAll, useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -84,6 +85,7 @@ const useLinks = () => useQuery(linksDocument, {}, { kinds: ['clusters', 'runs',
 
 /** Lists all links. */
 export function LinksPage() {
+  useOfferedQuery(linksDocument);
   const result = useLinks();
   const copies = result.data?.links.flatMap((link) => link.copies) ?? [];
   return (

@@ -2,11 +2,12 @@ import { usePageTitle } from '../../components/hooks.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { graphql } from '../../live/graphql.ts';
+import { useOfferedQuery } from '../../live/page-query.ts';
 import { useLiveQuery, useQuery, type QueryState } from '../../live/queries.ts';
 import { FirstSteps } from '../clusters/first-steps.tsx';
 import { Headline, headlineFields } from '../problems/headline.tsx';
 import { problemFields, problemKinds, ProblemsCard } from '../problems/problems.tsx';
-import { originalsQuery, type Originals } from '../templates/originals.ts';
+import { originalsDocument, originalsQuery, type Originals } from '../templates/originals.ts';
 import { TemplateMatrix } from '../templates/template-matrix.tsx';
 import { recentChangeFields } from './change-groups.ts';
 import { RecentChanges } from './recent-changes.tsx';
@@ -38,6 +39,7 @@ const overviewDocument = graphql(
 /** The home page: the headline, the problems, the matrix of templates by nodes, and then filling storages and recent changes. */
 export function OverviewPage() {
   usePageTitle('Overview');
+  useOfferedQuery(originalsDocument);
   const { state, refetch } = useLiveQuery(originalsQuery);
   // The rest is asked for after the matrix's first answer, which a busy server would otherwise give last.
   if (!state.value.data && !state.value.error) return <p class="loading">Loading…</p>;

@@ -4,7 +4,6 @@ import { ActionButton } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { usePageTitle } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { foundNoNewImage, RunProgress, RunState } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
@@ -12,6 +11,7 @@ import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs, isTeacher } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -38,7 +38,7 @@ export function RunPage() {
 }
 
 function RunLoader({ number }: { number: number }) {
-  const result = useQuery(
+  const result = usePageQuery(
     runDocument,
     { id: String(number) },
     { kinds: ['runs', 'clusters'], patch: patchRun },
@@ -51,7 +51,6 @@ function RunLoader({ number }: { number: number }) {
 }
 
 function RunNotFound() {
-  usePageTitle('Run not found');
   return (
     <NotFound text="Run not found">
       {isTeacher.value ? <a href="/classes">All classes</a> : <a href="/runs">All runs</a>}

@@ -9,9 +9,10 @@ import { RunCards, RunState } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
-import { activeRuns } from '../../live/active-runs.ts';
+import { activeRuns, activeRunsDocument } from '../../live/active-runs.ts';
 import { runFields, type RunRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
+import { useOfferedQuery } from '../../live/page-query.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -26,6 +27,7 @@ export function RunsPage() {
   const includeIdle = Boolean(query['idle']);
   const hasHistory = status === undefined || status === 'FINISHED';
   const history = useHistory({ cluster, kind, includeIdle });
+  useOfferedQuery(hasHistory ? finishedRunsDocument : activeRunsDocument, history.variables);
   const isFiltered = (cluster ?? kind ?? status) !== undefined;
   const hasControls = useListControls(history.result.data?.replicationRuns.totalCount, isFiltered);
   return (
@@ -100,10 +102,10 @@ const finishedRunsDocument = graphql(
 type HistoryFilter = RunFilter & { readonly includeIdle: boolean };
 
 function useHistory({ cluster, kind, includeIdle }: HistoryFilter) {
-  const pagination = usePagination(`${cluster} ${kind} ${includeIdle}`);
+  const pagination = usePagination('Runs', `${cluster} ${kind} ${includeIdle}`);
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null, includeIdle };
   const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: ignoreRunProgress });
-  return { pagination, result };
+  return { pagination, variables, result };
 }
 
 function FinishedRuns(props: HistoryFilter & ReturnType<typeof useHistory>) {
@@ -131,7 +133,7 @@ function FinishedRuns(props: HistoryFilter & ReturnType<typeof useHistory>) {
             </EmptyState>
           ) : (
             <>
-              <RunTable runs={page.nodes} />
+              <RunTable runs={page.nodes} isPartial={page.totalCount > page.nodes.length} />
               <Pager page={page} pagination={pagination} />
             </>
           )
@@ -141,12 +143,13 @@ function FinishedRuns(props: HistoryFilter & ReturnType<typeof useHistory>) {
   );
 }
 
-export function RunTable({ runs }: { runs: readonly RunRow[] }) {
+export function RunTable({ runs, isPartial }: { runs: readonly RunRow[]; isPartial?: boolean }) {
   const names = useClusterNames();
   return (
     <DataTable
       label="History"
       rows={runs}
+      isPartial={isPartial}
       getKey={({ id }) => id}
       columns={[
         {

@@ -7,45 +7,41 @@ import { useListControls, useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { FilterSelect } from '../../components/selectors.tsx';
+import { FilterSelect, TextFilter } from '../../components/selectors.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age } from '../../components/time.tsx';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { pluralize } from '../../texts/format.ts';
 import { auditDocument, type AuditEvent } from './documents.ts';
 
 const outcomes = ['DONE', 'FAILED', 'DENIED', 'STARTED'] as const;
 
-/** Shows the audit log, with filters for actor and outcome. */
+/** Shows the audit log, with filters for actor, action and outcome. */
 export function Audit() {
   const [query, change] = useSearchParams();
   const actor = query['actor']?.trim() || null;
+  const action = query['action']?.trim() || null;
   const outcome = outcomes.find((name) => name === query['outcome']) ?? null;
   const includeDryRuns = query['previews'] === 'yes';
-  const pagination = usePagination(JSON.stringify([actor, outcome, includeDryRuns]));
+  const pagination = usePagination('Audit log', JSON.stringify([actor, action, outcome, includeDryRuns]));
   const [opened, setOpened] = useState<AuditEvent>();
   const kinds = ['runs', 'clusters'] as const;
-  const result = useQuery(
+  const result = usePageQuery(
     auditDocument,
-    { after: pagination.after, actor, outcome, includeDryRuns },
+    { after: pagination.after, actor, action, outcome, includeDryRuns },
     { kinds },
   );
-  const hasControls = useListControls(result.data?.auditEvents.totalCount, (actor ?? outcome) !== null);
+  const isFiltered = (actor ?? action ?? outcome) !== null;
+  const hasControls = useListControls(result.data?.auditEvents.totalCount, isFiltered);
   return (
     <>
       <search class="filters">
         {hasControls && (
           <>
-            <label>
-              Actor
-              <input
-                type="search"
-                value={query['actor'] ?? ''}
-                onInput={({ currentTarget }) => change({ actor: currentTarget.value })}
-              />
-            </label>
+            <TextFilter label="Actor" value={query['actor']} change={(actor) => change({ actor })} />
+            <TextFilter label="Action" value={query['action']} change={(action) => change({ action })} />
             <FilterSelect
               label="Outcome"
               value={outcome ?? ''}
@@ -68,7 +64,7 @@ export function Audit() {
               title="No matching audit events"
               docs="operations/authentication.md"
               action={
-                (actor ?? outcome) && (
+                isFiltered && (
                   <a class="button" href="/settings?view=audit">
                     Clear filters
                   </a>
@@ -103,13 +99,14 @@ function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (ev
           name: 'Action',
           render: ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>),
         },
-        { name: 'Target', render: ({ target }) => target },
+        { name: 'Target', render: ({ target }) => target && <span class="breakable">{target}</span> },
         {
           name: 'Actor',
-          render: ({ actor, clientAddress }) => (
-            <>
-              {actor} <small class="minor">{clientAddress}</small>
-            </>
+          render: ({ actor, tokenId, clientAddress }) => (
+            <span class="breakable">
+              {actor} {tokenId !== null && <small>token&nbsp;{tokenId}</small>}{' '}
+              <small class="minor">{clientAddress}</small>
+            </span>
           ),
         },
         {

@@ -2,8 +2,14 @@ import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 
 export const webhooksDocument = graphql(`
   query Webhooks {
+    problems {
+      key
+      code
+      clusterId
+    }
     webhooks {
       id
+      databaseId
       url
       format
       active
@@ -55,14 +61,14 @@ export const testWebhookDocument = graphql(mutation('testWebhook', '__typename')
 
 export const tokensDocument = graphql(`
   query Tokens($after: String) {
-    apiTokens(first: 50, after: $after) {
-      totalCount
+    page: apiTokens(first: 100, after: $after) {
       pageInfo {
         hasNextPage
         endCursor
       }
       nodes {
         id
+        databaseId
         name
         role
         clusterIds
@@ -80,8 +86,21 @@ export const rotateTokenDocument = graphql(mutation('rotateToken', 'token'));
 export const revokeTokenDocument = graphql(mutation('revokeToken', '__typename'));
 
 export const auditDocument = graphql(`
-  query Audit($after: String, $actor: String, $outcome: AuditOutcome, $includeDryRuns: Boolean) {
-    auditEvents(first: 50, after: $after, actor: $actor, outcome: $outcome, includeDryRuns: $includeDryRuns) {
+  query Audit(
+    $after: String
+    $actor: String
+    $action: String
+    $outcome: AuditOutcome
+    $includeDryRuns: Boolean
+  ) {
+    auditEvents(
+      first: 50
+      after: $after
+      actorContains: $actor
+      actionContains: $action
+      outcome: $outcome
+      includeDryRuns: $includeDryRuns
+    ) {
       totalCount
       pageInfo {
         hasNextPage
@@ -91,6 +110,7 @@ export const auditDocument = graphql(`
         id
         at
         actor
+        tokenId
         action
         target
         dryRun
@@ -105,10 +125,11 @@ export const auditDocument = graphql(`
   }
 `);
 
+export type ListedProblem = ResultOf<typeof webhooksDocument>['problems'][number];
 export type Webhook = ResultOf<typeof webhooksDocument>['webhooks'][number];
 type WebhookNode = Extract<NonNullable<ResultOf<typeof deliveriesDocument>['node']>, { deliveries: unknown }>;
 export type Delivery = WebhookNode['deliveries']['nodes'][number];
-export type ApiToken = ResultOf<typeof tokensDocument>['apiTokens']['nodes'][number];
+export type ApiToken = ResultOf<typeof tokensDocument>['page']['nodes'][number];
 export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
 /** Connects a tab to the create button in the page header. */

@@ -8,8 +8,8 @@ import { Card, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
-import { canActAs, session } from '../../live/session.ts';
+import { usePageQuery } from '../../live/page-query.ts';
+import { canActAs, isHubAdmin, session } from '../../live/session.ts';
 import { formatDuration } from '../../texts/format.ts';
 import { Audit } from './audit.tsx';
 import { roleLabels, Tokens } from './tokens.tsx';
@@ -30,7 +30,7 @@ export function SettingsPage() {
   const [isCreating, setCreating] = useState(false);
   const tabs = useTabs(viewLabels, 'server');
   const viewer = session.state.value.data?.viewer;
-  const isAdmin = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
+  const isAdmin = isHubAdmin.value;
   const view = isAdmin ? tabs.view : 'server';
   const createLabel = canActAs('ADMIN') && createLabels[view];
   return (
@@ -93,7 +93,7 @@ const modeLabels = { ONLINE: 'Online', OFFLINE: 'Offline (read-only)' };
 const databaseLabels = { SQLITE: 'SQLite', POSTGRESQL: 'PostgreSQL' };
 
 function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
-  const result = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
+  const result = usePageQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
   return (
     <QueryResult result={result}>
       {({ server, servers }) => (

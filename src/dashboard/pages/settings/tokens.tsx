@@ -4,15 +4,16 @@ import { defaultTokenDays } from '../../../domain/defaults.ts';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
+import { useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
-import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
 import type { Outcome } from '../../live/outcome.ts';
-import { useQuery } from '../../live/queries.ts';
+import { useOfferedQuery } from '../../live/page-query.ts';
+import { useAllPages } from '../../live/queries.ts';
 import { canActAs, ensureSession, session } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import {
@@ -32,8 +33,8 @@ interface OpenDialog {
 
 /** Lists API tokens and lets administrators create, rotate and revoke them. */
 export function Tokens({ isCreating, setCreating }: CreationProps) {
-  const pagination = usePagination('tokens');
-  const result = useQuery(tokensDocument, { after: pagination.after }, { kinds: [] });
+  useOfferedQuery(tokensDocument);
+  const result = useAllPages(tokensDocument, []);
   const [opened, setOpened] = useState<OpenDialog>();
   const [secret, setSecret] = useState<string>();
   const close = () => {
@@ -49,9 +50,9 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
   };
   return (
     <QueryResult result={result}>
-      {({ apiTokens }) => (
+      {(tokens) => (
         <>
-          {apiTokens.totalCount === 0 ? (
+          {tokens.length === 0 ? (
             <EmptyState
               icon={KeyRound}
               title="No tokens yet"
@@ -67,10 +68,7 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
               Creating the first token turns on authentication.
             </EmptyState>
           ) : (
-            <>
-              <TokenTable tokens={apiTokens.nodes} open={setOpened} />
-              <Pager page={apiTokens} pagination={pagination} />
-            </>
+            <TokenTable tokens={tokens} open={setOpened} />
           )}
           {isCreating && <NewToken onCreated={show} onClose={close} />}
           {opened?.kind === 'rotate' && <RotateToken token={opened.token} onCreated={show} onClose={close} />}
@@ -111,13 +109,25 @@ const stateLabels = {
 
 function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dialog: OpenDialog) => void }) {
   const clusters = useClusterNames();
+  const [{ text }] = useSearchParams();
   return (
     <DataTable
+      key={text}
       label="Tokens"
+      hasFilter
+      initialFilter={text}
       rows={tokens}
       getKey={({ id }) => id}
       columns={[
-        { name: 'Name', value: ({ name }) => name },
+        {
+          name: 'Name',
+          value: ({ name, databaseId }) => `${name} token ${databaseId}`,
+          render: ({ name, databaseId }) => (
+            <span class="breakable">
+              {name} <small>token&nbsp;{databaseId}</small>
+            </span>
+          ),
+        },
         { name: 'Role', value: ({ role }) => roleLabels[role].split(':')[0] },
         {
           name: 'Clusters',

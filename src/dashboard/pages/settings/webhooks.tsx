@@ -1,5 +1,7 @@
 import { Bell } from 'lucide-preact';
 import { useState } from 'preact/hooks';
+import { isCode } from '../../../domain/problem-codes.ts';
+import { getDiscriminator } from '../../../domain/problem.ts';
 import { detectWebhookFormat } from '../../../domain/webhook-format.ts';
 import { ActionButton, type Action } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
@@ -12,6 +14,7 @@ import { Sheet } from '../../components/sheet.tsx';
 import { StateTag } from '../../components/state-tag.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
@@ -25,6 +28,7 @@ import {
   webhooksDocument,
   type CreationProps,
   type Delivery,
+  type ListedProblem,
   type Webhook,
   type WebhookForm,
 } from './documents.ts';
@@ -36,7 +40,7 @@ interface OpenDialog {
 
 /** Renders the settings view where administrators manage webhooks and inspect deliveries. */
 export function Webhooks({ isCreating, setCreating }: CreationProps) {
-  const result = useQuery(webhooksDocument, {}, { kinds: [] });
+  const result = usePageQuery(webhooksDocument, {}, { kinds: ['clusters'] });
   const [opened, setOpened] = useState<OpenDialog>();
   const close = () => {
     setOpened(undefined);
@@ -45,7 +49,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
   };
   return (
     <QueryResult result={result}>
-      {({ webhooks }) => (
+      {({ webhooks, problems }) => (
         <>
           {webhooks.length === 0 ? (
             <EmptyState
@@ -64,7 +68,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
               ntfy, Gotify or your own service.
             </EmptyState>
           ) : (
-            <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
+            <WebhookTable webhooks={webhooks} problems={problems} open={setOpened} onDone={result.refetch} />
           )}
           {isCreating && <WebhookSheet onClose={close} />}
           {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
@@ -91,6 +95,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
 
 interface WebhookTableProps {
   readonly webhooks: readonly Webhook[];
+  readonly problems: readonly ListedProblem[];
   open(dialog: OpenDialog): void;
   onDone(): Promise<void>;
 }
@@ -103,24 +108,37 @@ const formatLabels = {
   GOTIFY: 'Gotify',
 } satisfies Record<Webhook['format'], string>;
 
-function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
+function WebhookTable({ webhooks, problems, open, onDone }: WebhookTableProps) {
+  const failing = new Set(
+    problems.filter(({ code }) => isCode(code, 'WEBHOOK_FAILING')).map(getDiscriminator),
+  );
   return (
     <DataTable
       label="Webhooks"
       rows={webhooks}
+      hasFilter
       getKey={({ id }) => id}
       columns={[
         {
           name: 'URL',
-          value: ({ url }) => url,
-          render: ({ url }) => <span class="breakable">{url}</span>,
+          value: ({ url, databaseId }) => `${url} webhook ${databaseId}`,
+          render: ({ url, databaseId }) => (
+            <span class="breakable">
+              {url} <small>webhook&nbsp;{databaseId}</small>
+            </span>
+          ),
         },
         { name: 'Format', value: ({ format }) => formatLabels[format] },
         { name: 'Events', isMinor: true, value: describeSubscriptions },
         {
           name: 'State',
           value: ({ active }) => Number(active),
-          render: ({ active }) => <span class="tag">{active ? 'Enabled' : 'Disabled'}</span>,
+          render: ({ active, databaseId }) =>
+            failing.has(String(databaseId)) ? (
+              <span class="tag warn">{active ? 'Failing' : 'Failing, disabled'}</span>
+            ) : (
+              <span class="tag">{active ? 'Enabled' : 'Disabled'}</span>
+            ),
         },
         { ...createAgeColumn('Created', 'createdAt'), isMinor: true },
         {
@@ -261,7 +279,7 @@ function generateSecret(): string {
 
 /** Lists the deliveries of a webhook, newest first. */
 function Deliveries({ id }: { id: string }) {
-  const pagination = usePagination(id);
+  const pagination = usePagination('Deliveries', id);
   const kinds = ['changes', 'runs', 'clusters'] as const;
   const result = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
   return (

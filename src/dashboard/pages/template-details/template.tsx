@@ -11,8 +11,9 @@ import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { changeFields, templateFields } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { canActAs } from '../../live/session.ts';
+import { parseNumber } from '../../live/template-search.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { osLabels } from '../../texts/states.ts';
 import { policyFields } from '../policy/policy-form.ts';
@@ -34,6 +35,7 @@ import {
 } from '../templates/replica-sheets.tsx';
 import { isExcluded, StoppedNotice } from '../templates/stopped-notice.tsx';
 import { getTemplatePath, TemplateTag } from '../templates/template-tag.tsx';
+import { DeletedNotice } from './deleted-notice.tsx';
 import { TemplateProblems } from './template-problems.tsx';
 
 const templateDocument = graphql(
@@ -86,8 +88,8 @@ export function TemplatePage() {
 
 function TemplateLoader() {
   const { clusterId = '', vmid = '' } = useRoute().params;
-  const variables = { clusterId, vmid: parseInteger(vmid) };
-  const result = useQuery(templateDocument, variables, {
+  const variables = { clusterId, vmid: parseNumber(vmid) ?? 0 };
+  const result = usePageQuery(templateDocument, variables, {
     kinds: ['clusters', 'templates', 'changes', 'runs', 'families'],
   });
   if (result.error?.code === 'CLUSTER_NOT_FOUND') return <NotFound text={`Cluster ${clusterId} not found`} />;
@@ -97,7 +99,7 @@ function TemplateLoader() {
         data.template ? (
           <TemplateDetails template={data.template} refetch={result.refetch} />
         ) : (
-          <NotFound text={`Template ${variables.vmid} not found in cluster ${variables.clusterId}`} />
+          <NotFound text={`Template ${vmid} not found in cluster ${clusterId}`} />
         )
       }
     </QueryResult>
@@ -175,6 +177,7 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
         actions={<Actions template={template} open={open} />}
       />
       {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
+      {template.state === 'MISSING' && actsAsOriginal(template) && <DeletedNotice template={template} />}
       <DisplacedNotice template={template} />
       <ClassBaseNotice template={template} />
       {policy && actsAsOriginal(template) && template.state !== 'MISSING' && (

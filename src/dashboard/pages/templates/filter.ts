@@ -1,5 +1,6 @@
 import { getDisplayState } from '../../../domain/display-state.ts';
 import { isCode } from '../../../domain/problem-codes.ts';
+import { stripReplicaSuffix } from '../../../domain/replica-name.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { compareNames } from '../../texts/format.ts';
 import type { DisplayState } from '../../texts/states.ts';
@@ -42,9 +43,10 @@ const copyableStates: readonly DisplayState[] = [
   'DISK_MISSING',
 ];
 
-/** Returns whether a request to replicate could give a node the copy that it lacks. */
+/** Returns whether a request to replicate could give a node the copy that it lacks, or start a planned one now. */
 export function isCopyable(placement: Placement): boolean {
-  return copyableStates.includes(getDisplayState(placement));
+  const state = getDisplayState(placement);
+  return copyableStates.includes(state) || (state === 'WAITING' && placement.step === null);
 }
 
 export function lacksCopies({ placements }: Pick<TemplateRow, 'placements'>): boolean {
@@ -69,12 +71,14 @@ const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string
 
 /** Returns whether a template matches the search text (by name or VMID) and all selected filters. */
 export function matches(row: TemplateRow, filter: Filter): boolean {
-  const text = filter.text?.toLowerCase() ?? '';
+  const text = filter.text?.trim().toLowerCase() ?? '';
+  // The name of a replica finds its original.
+  const name = hasReplicas(row) ? stripReplicaSuffix(text) : text;
   const hasVmid = [row, ...row.placements].some(({ vmid }) => String(vmid ?? '').startsWith(text));
-  if (!`${row.name} ${row.versionedName}`.toLowerCase().includes(text) && !hasVmid) return false;
-  return filterNames.every((name) => {
-    const chosen = filter[name];
-    return chosen === undefined || values[name](row).includes(chosen);
+  if (!`${row.name} ${row.versionedName}`.toLowerCase().includes(name) && !hasVmid) return false;
+  return filterNames.every((facet) => {
+    const chosen = filter[facet];
+    return chosen === undefined || values[facet](row).includes(chosen);
   });
 }
 

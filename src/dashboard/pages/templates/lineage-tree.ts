@@ -43,11 +43,32 @@ export interface Branch {
   readonly linkCopies: Branch[];
 }
 
+export type Source = Pick<LineageRow, 'clusterId' | 'vmid'>;
+
+/** Lists the sources that copies among the rows name, and that are neither among the rows nor `requested` already. */
+export function listAbsentSources(rows: readonly LineageRow[], requested: readonly Source[]): Source[] {
+  const absent: Source[] = [];
+  for (const row of rows.filter((copy) => !isSource(copy) && copy.state !== 'PREVIOUS' && !isOrphan(copy))) {
+    const { clusterId, sourceVmid: vmid } = row;
+    const isNamed = (other: Source) => other.clusterId === clusterId && other.vmid === vmid;
+    if (vmid !== null && ![requested, absent, rows].some((list) => list.some(isNamed)))
+      absent.push({ clusterId, vmid });
+  }
+  return absent;
+}
+
+/** An orphaned replica has lost its original, so a template that has that VMID now is unrelated. */
+function isOrphan(row: LineageRow): boolean {
+  return row.state === 'ORPHANED' && getTemplateRole(row) === 'replica';
+}
+
 /** Arranges related templates as trees. A link copy is a root if its source is not among the rows. */
 export function buildLineage(rows: readonly LineageRow[]): Branch[] {
   const branches: Branch[] = [];
-  const find = (clusterId: string | null, vmid: number | null) =>
-    branches.find((branch) => branch.clusterId === clusterId && branch.vmid === vmid);
+  const find = (clusterId: string | null, vmid: number | null, isDeleted = false) =>
+    branches.find(
+      (branch) => branch.clusterId === clusterId && branch.vmid === vmid && !(isDeleted && branch.template),
+    );
   const create = (clusterId: string | null, vmid: number | null) => {
     const branch: Branch = { clusterId, vmid, replicas: [], classes: new Map(), linkCopies: [] };
     branches.push(branch);
@@ -64,7 +85,7 @@ export function buildLineage(rows: readonly LineageRow[]): Branch[] {
     // The `sourceVmid` of a base's copy is the base. If that base was deleted, the copy's original is unknown.
     if (row.isBaseCopy && !base) continue;
     const { sourceVmid } = base ?? row;
-    const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
+    const branch = find(clusterId, sourceVmid, isOrphan(row)) ?? create(clusterId, sourceVmid);
     if (row.class) branch.classes.set(row.class.databaseId, row.class.name);
     else if (getTemplateRole(row) === 'replica') branch.replicas.push(row);
   }

@@ -6,7 +6,14 @@ import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { compareNames, pluralize } from '../../texts/format.ts';
-import { buildLineage, lineageFields, type Branch, type LineageRow } from './lineage-tree.ts';
+import {
+  buildLineage,
+  lineageFields,
+  listAbsentSources,
+  type Branch,
+  type LineageRow,
+  type Source,
+} from './lineage-tree.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 const lineageDocument = graphql(
@@ -28,23 +35,40 @@ const lineageDocument = graphql(
 
 const maxRows = 1000;
 
+/**
+ * Loads the templates of a build, and a source with its copies. After a rebuild, the old replicas name another
+ * original, which is then loaded too, so that only a source that does not exist is shown as deleted.
+ */
+async function fetchLineage(first: Source, buildId: string | null) {
+  const sources = [first];
+  for (;;) {
+    const related = [
+      ...[...Map.groupBy(sources, ({ clusterId }) => clusterId ?? '')].map(([clusterId, group]) => {
+        const vmid = { in: group.map((source) => source.vmid) };
+        return {
+          clusterId: { eq: clusterId },
+          OR: [{ vmid }, { sourceVmid: vmid, isReplica: { eq: true } }],
+        };
+      }),
+      ...(buildId === null ? [] : [{ buildId: { eq: buildId } }]),
+    ];
+    const fetchPage = async (after: string | null) =>
+      (await send(lineageDocument, { related, after })).templates;
+    const result = await collectPages(fetchPage, maxRows);
+    const further = listAbsentSources(result.rows, sources);
+    if (further.length === 0) return result;
+    sources.push(...further);
+  }
+}
+
 /** Shows the original of a template with its link copies, replicas and classes. */
 export function Lineage({ template }: { template: LineageRow & { buildId: string | null } }) {
   const { id, clusterId, vmid, buildId, sourceVmid, sourceClusterId } = template;
   // Outdated and imported replicas do not have the build ID of their original.
-  const source = { eq: sourceClusterId === null ? (sourceVmid ?? vmid) : vmid };
-  const related = [
-    {
-      clusterId: { eq: clusterId ?? '' },
-      OR: [{ vmid: source }, { sourceVmid: source, isReplica: { eq: true } }],
-    },
-    ...(buildId === null ? [] : [{ buildId: { eq: buildId } }]),
-  ];
-  const fetchPage = async (after: string | null) =>
-    (await send(lineageDocument, { related, after })).templates;
+  const source = { clusterId, vmid: sourceClusterId === null ? (sourceVmid ?? vmid) : vmid };
   const { state, refetch } = useLiveQuery(
-    { kinds: ['changes', 'clusters'], fetch: () => collectPages(fetchPage, maxRows) },
-    [JSON.stringify(related), template.integrity, template.displacedByVmid],
+    { kinds: ['changes', 'clusters'], fetch: () => fetchLineage(source, buildId) },
+    [clusterId, source.vmid, buildId, template.integrity, template.displacedByVmid],
   );
   const clusterNames = useClusterNames();
   return (
@@ -79,7 +103,7 @@ function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<
     </a>
   );
   return (
-    <li key={`${clusterId}/${vmid}`}>
+    <li key={template?.id ?? `${clusterId}/${vmid}`}>
       <div class="tags">
         {template?.sourceClusterId ? (
           <strong>

@@ -2,7 +2,7 @@ import type { Activity } from '../../live/activity.ts';
 import { send } from '../../live/client.ts';
 import { templateFields, type TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
-import { printQuery, type LiveQueryOptions } from '../../live/queries.ts';
+import type { LiveQueryOptions } from '../../live/queries.ts';
 import { compareNames } from '../../texts/format.ts';
 
 /** The original templates and orphaned replicas loaded so far, with their status on each node. */
@@ -97,7 +97,7 @@ export function sortPlacements(row: TemplateRow): TemplateRow {
 }
 
 /** Omits imported records that match no cluster, because their nodes are unknown. */
-const originalsDocument = graphql(
+export const originalsDocument = graphql(
   `
     query Originals($first: Int = 100, $after: String) {
       templates(
@@ -136,7 +136,6 @@ export const originalsQuery: LiveQueryOptions<Originals> = {
   fetch: fetchOriginals,
   patch: patchOriginals,
   reuse: reuseOriginals,
-  printDocument: () => printQuery(originalsDocument, {}),
 };
 
 async function fetchOriginals(onPartial: (part: Originals) => void): Promise<Originals> {

@@ -1,3 +1,4 @@
+import { stripReplicaSuffix } from '../../../domain/replica-name.ts';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { sortPlacements } from './originals.ts';
 
@@ -14,7 +15,7 @@ const noReplica = {
 } as const satisfies Partial<Placement>;
 
 /**
- * Replaces the orphaned replicas of each original with one row, which has the name of the first and a placement for
+ * Replaces the orphaned replicas of each original with one row, which has the original's name and a placement for
  * every node of the other rows. A node's second replica goes into a second row.
  */
 export function mergeOrphans(rows: readonly TemplateRow[]): readonly TemplateRow[] {
@@ -38,6 +39,10 @@ export function mergeOrphans(rows: readonly TemplateRow[]): readonly TemplateRow
       byNode.set(node, { ...noReplica, node, nodeState });
     for (const placement of group.flatMap(({ placements }) => placements))
       byNode.set(placement.node, placement);
-    return sortPlacements({ ...row, placements: [...byNode.values()] });
+    return sortPlacements({
+      ...row,
+      name: stripReplicaSuffix(row.versionedName),
+      placements: [...byNode.values()],
+    });
   });
 }

@@ -1,5 +1,4 @@
-import { useRef, useState } from 'preact/hooks';
-import { whereAnyName } from '../../../domain/name-search.ts';
+import { useRef } from 'preact/hooks';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useListControls, useSearchParams } from '../../components/hooks.ts';
@@ -7,9 +6,11 @@ import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { createAgeColumn } from '../../components/time.tsx';
+import { useHistoryState } from '../../components/use-history-state.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { usePageQuery } from '../../live/page-query.ts';
 import { canOpen } from '../../live/session.ts';
+import { whereText } from '../../live/template-search.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { formatBytes } from '../../texts/format.ts';
 import { nestReplicas } from './list-order.ts';
@@ -58,13 +59,20 @@ const listDocument = graphql(`
 export function TemplatesPage() {
   const [query, change] = useSearchParams();
   const text = query['text'] ?? '';
-  const [sort, setSort] = useState<{ column: string; isDescending?: boolean }>();
+  const [sort, setSort] = useHistoryState<{ column: string; isDescending?: boolean } | undefined>(
+    'Templates order',
+    undefined,
+  );
   const columns = listColumns(useClusterNames());
-  const field = columns.find(({ name }) => name === sort?.column)?.field ?? 'NAME';
+  const field = columns.find(({ name }) => name === sort?.column)?.field ?? 'LINEAGE';
   const order = { field, direction: sort?.isDescending ? 'DESC' : 'ASC' } as const;
-  const pagination = usePagination(JSON.stringify([text, order]));
-  const where = text ? whereAnyName({ contains: text }) : null;
-  const result = useQuery(listDocument, { after: pagination.after, where, order }, { kinds: ['templates'] });
+  const pagination = usePagination('Templates', JSON.stringify([text, order]));
+  const where = text.trim() ? whereText(text) : null;
+  const result = usePageQuery(
+    listDocument,
+    { after: pagination.after, where, order },
+    { kinds: ['templates'] },
+  );
   // Keep the table mounted while the next result loads, so that it does not lose the keyboard focus.
   const shown = useRef(result.data);
   shown.current = result.data ?? shown.current;
@@ -73,8 +81,8 @@ export function TemplatesPage() {
     <input
       type="search"
       id="search"
-      aria-label="Name"
-      placeholder="Name"
+      aria-label="Name or VMID"
+      placeholder="Name or VMID"
       value={text}
       onInput={({ currentTarget }) => change({ text: currentTarget.value })}
     />
@@ -87,9 +95,10 @@ export function TemplatesPage() {
           <>
             <DataTable<ListRow>
               label="Templates"
-              rows={field === 'NAME' ? nestReplicas(templates.nodes, order.direction) : templates.nodes}
+              rows={field === 'LINEAGE' ? nestReplicas(templates.nodes) : templates.nodes}
               columns={columns}
               getKey={({ id }) => id}
+              isPartial={templates.totalCount > templates.nodes.length}
               changeSort={setSort}
               toolbar={search}
               empty={!text && result.data && <NoTemplates />}
@@ -124,7 +133,7 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
   return [
     {
       name: 'Name',
-      field: 'NAME',
+      field: 'LINEAGE',
       value: ({ name }) => name,
       render: (row) =>
         row.clusterId === null ? (
@@ -137,7 +146,7 @@ function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn
     },
     {
       name: 'State',
-      field: 'STATE',
+      field: 'ROLE',
       value: ({ state }) => state,
       render: (row) => (
         <span>

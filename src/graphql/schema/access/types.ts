@@ -1,8 +1,9 @@
-import type { Prisma } from '../../../../prisma/types.ts';
+import type { Prisma, PrismaClient } from '../../../../prisma/types.ts';
 import type * as stored from '../../../../prisma/types.ts';
+import { actorContains, isActorNamed } from '../../../access/actor-search.ts';
 import { isLocalCaller, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
-import { validateFilterValues } from '../../reads/filters.ts';
+import { isDefined, translateOperators, validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { nodeOptions } from '../fields.ts';
@@ -190,8 +191,17 @@ builder.queryField('auditEvents', (t) =>
       authScopes: { hubAdmin: true },
       complexity: pageComplexity,
       args: {
-        actor: t.arg.string({ description: 'Return only entries for the caller with this name.' }),
+        actor: t.arg.string({
+          description:
+            'Return only entries for the caller with this name, ignoring case. For single sign-on, the user name or the subject is enough.',
+        }),
+        actorContains: t.arg.string({
+          description: 'Return only entries whose `actor` contains this text, ignoring case.',
+        }),
         action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
+        actionContains: t.arg.string({
+          description: 'Return only entries whose `action` contains this text, ignoring case.',
+        }),
         outcome: t.arg({ type: AuditOutcome, description: 'Filter by outcome.' }),
         runId: t.arg.int({ description: 'Return only entries for the run with this database ID.' }),
         includeDryRuns: t.arg.boolean({
@@ -205,10 +215,13 @@ builder.queryField('auditEvents', (t) =>
         }),
       },
       description: 'Lists audit log entries, newest first.',
-      resolve: (_parent, args, context, info) => {
+      resolve: async (_parent, args, context, info) => {
         validateFilterValues({ since: args.since });
+        const { store, clock } = context;
+        const target = { store, clock, model: 'AuditEvent', texts: new Map(), path: [] } as const;
         const where: Prisma.AuditEventWhereInput = {
-          actor: args.actor ?? undefined,
+          AND: [await translateOperators({ contains: args.actionContains }, 'action', target)],
+          actor: await findActors(context.prisma, args),
           action: args.action ?? undefined,
           outcome: args.outcome ?? undefined,
           runId: args.runId ?? undefined,
@@ -222,3 +235,15 @@ builder.queryField('auditEvents', (t) =>
     { name: 'AuditEventEdge', description: 'An audit log entry and its cursor.' },
   ),
 );
+
+/** Returns the condition for the recorded actors that match, or undefined if there is no such filter. */
+async function findActors(
+  { auditEvent }: PrismaClient,
+  { actor: name, actorContains: text }: { actor?: string | null; actorContains?: string | null },
+): Promise<{ in: string[] } | undefined> {
+  if (!isDefined(name) && !text) return undefined;
+  const actors = (await auditEvent.groupBy({ by: ['actor'] })).map(({ actor }) => actor);
+  const matches = (actor: string) =>
+    (!isDefined(name) || isActorNamed(actor, name)) && actorContains(actor, text ?? '');
+  return { in: actors.filter(matches) };
+}

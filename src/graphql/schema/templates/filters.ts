@@ -5,7 +5,6 @@ import { isWithdrawnName, needsReplica, readEvaluation } from '../../../features
 import { listCopyConditions } from '../../../inventory/lineage/relatives.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { all, any, not, type Condition } from '../../reads/conditions.ts';
-import type { Order } from '../../reads/cursors.ts';
 import {
   columnFilter,
   isDefined,
@@ -21,7 +20,6 @@ import {
   type FilterTarget,
   type Where,
 } from '../../reads/filters.ts';
-import { builder, defineEnum } from '../builder.ts';
 import {
   BigIntFilter,
   BooleanFilter,
@@ -303,62 +301,3 @@ export const TemplateWhere: InputRef<Where> = defineFilterInput(
   'Template filter. All specified fields must match.',
   templateFilter,
 );
-
-const orderColumns = {
-  DATABASE_ID: 'id',
-  NAME: 'proxmoxName',
-  VMID: 'vmid',
-  NODE: 'node',
-  CLUSTER_ID: 'clusterId',
-  STATE: 'state',
-  DISK_BYTES: 'diskBytes',
-  CREATED_AT: 'createdAt',
-  LAST_VERIFIED_AT: 'lastVerifiedAt',
-} as const satisfies Record<string, keyof Prisma.TemplateOrderByWithRelationInput>;
-
-const OrderDirection = builder.enumType('OrderDirection', {
-  description: 'Sort direction.',
-  values: {
-    ASC: {
-      value: 'asc',
-      description: 'Ascending, with nulls first.',
-    },
-    DESC: {
-      value: 'desc',
-      description: 'Descending, with nulls last.',
-    },
-  } as const,
-});
-
-const TemplateOrderField = defineEnum('TemplateOrderField', {
-  description: 'Fields by which templates can be sorted.',
-  values: {
-    DATABASE_ID: 'Database ID.',
-    NAME: 'Name of the template, compared by Unicode code point.',
-    VMID: 'VMID of the template.',
-    NODE: 'Name of the node.',
-    CLUSTER_ID: 'ID of the cluster.',
-    STATE: 'Template state.',
-    DISK_BYTES: 'Total disk size.',
-    CREATED_AT: 'When the template was first recorded in the database.',
-    LAST_VERIFIED_AT: 'When a scan last found the template.',
-  },
-});
-
-export const TemplateOrder = builder.inputType('TemplateOrder', {
-  description: 'A sort criterion for templates.',
-  fields: (t) => ({
-    field: t.field({ type: TemplateOrderField, required: true, description: 'Field to sort by.' }),
-    direction: t.field({
-      type: OrderDirection,
-      required: true,
-      defaultValue: 'asc',
-      description: 'Sort direction.',
-    }),
-  }),
-});
-
-/** Converts `orderBy` to sort columns. */
-export function readOrder(orders: readonly (typeof TemplateOrder.$inferInput)[]): Order[] {
-  return orders.map(({ field, direction }) => ({ column: orderColumns[field], direction }));
-}

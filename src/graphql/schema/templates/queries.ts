@@ -1,20 +1,25 @@
 import type { PrismaClient } from '../../../../prisma/types.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import { RequestError } from '../../errors.ts';
+import { expensiveFieldCost } from '../../execution/limits.ts';
 import { parseId } from '../../ids.ts';
 import { isDefined } from '../../reads/filters.ts';
 import { pageComplexity, resolvePage } from '../../reads/pagination.ts';
 import { selectTemplateColumns } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { findClusterOfTemplate } from '../clusters/arguments.ts';
-import { readOrder, TemplateOrder, TemplateWhere, translateTemplateFilter } from './filters.ts';
+import { TemplateWhere, translateTemplateFilter } from './filters.ts';
+import { needsAllRows, readOrder, TemplateOrder } from './order.ts';
 import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
   templates: t.connection(
     {
       type: TemplateRef,
-      complexity: pageComplexity,
+      complexity: (args) => ({
+        ...pageComplexity(args),
+        ...(needsAllRows(args.orderBy ?? []) && { field: expensiveFieldCost }),
+      }),
       args: {
         where: t.arg({
           type: TemplateWhere,
@@ -30,9 +35,9 @@ builder.queryFields((t) => ({
         'Lists the templates that exist in Proxmox. To list deleted ones, filter by `state: { eq: MISSING }` or by `missingSince`.',
       resolve: async (_parent, args, context, info) => {
         const where = await translateTemplateFilter(args.where ?? {}, context);
-        const orders = readOrder(args.orderBy ?? []);
+        const order = await readOrder(args.orderBy ?? [], where, context.prisma);
         const select = selectTemplateColumns(info, context.store);
-        return resolvePage({ model: 'Template', where, orders, select }, { args, context, info });
+        return resolvePage({ model: 'Template', where, ...order, select }, { args, context, info });
       },
     },
     { name: 'TemplateConnection', description: 'A page of templates.' },

@@ -38,7 +38,8 @@ const KeptImageRef = builder.objectRef<ListedImage>('KeptImage').implement({
       description: 'When it was replaced, or its original was found deleted. Null if unknown.',
     }),
     isDeletedBuild: t.exposeBoolean('isDeletedBuild', {
-      description: 'Whether its original was deleted and no rebuild followed, as happens to a bad build.',
+      description:
+        'Whether its original was deleted and no rebuild followed, or only after a recovery, as happens to a bad build.',
     }),
     keptUntil: t.expose('keptUntil', {
       type: 'DateTime',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { ChangeRow } from '../../../../src/dashboard/live/fragments.ts';
 import { exporters } from '../../../../src/dashboard/pages/changes/export.ts';
 import { groupByDay } from '../../../../src/dashboard/pages/changes/history.ts';
-import { readChangeFilter } from '../../../../src/dashboard/pages/changes/query.ts';
+import { invalidVmid, readChangeFilter } from '../../../../src/dashboard/pages/changes/query.ts';
 
 const change: ChangeRow = {
   id: 'a',
@@ -20,7 +20,8 @@ const change: ChangeRow = {
 
 test('the changes page reads its filter from URL parameters', () => {
   const nothing = { kinds: null, clusterId: null, vmid: null, since: null };
-  expect(readChangeFilter({ kind: 'constructor', vmid: '-3', since: 'visit' }, undefined)).toEqual(nothing);
+  expect(readChangeFilter({ vmid: '-3' }, undefined)).toEqual({ ...nothing, vmid: invalidVmid });
+  expect(readChangeFilter({ kind: 'constructor', vmid: ' ', since: 'visit' }, undefined)).toEqual(nothing);
   expect(readChangeFilter({ kind: 'MOVED', cluster: 'lab', vmid: '9000', since: 'visit' }, 0)).toEqual({
     kinds: ['MOVED'],
     clusterId: 'lab',

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { buildLineage, type LineageRow } from '../../../../src/dashboard/pages/templates/lineage-tree.ts';
+import {
+  buildLineage,
+  listAbsentSources,
+  type LineageRow,
+} from '../../../../src/dashboard/pages/templates/lineage-tree.ts';
 
 function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRow> = {}): LineageRow {
   return {
@@ -27,6 +31,19 @@ describe('buildLineage', () => {
   it('shows no unknown original for a previous image', () => {
     const rows = [createRow('north', 9000), createRow('north', 100, { isReplica: true, state: 'PREVIOUS' })];
     expect(buildLineage(rows)).toMatchObject([{ vmid: 9000, replicas: [] }]);
+  });
+
+  it('gives an orphaned replica to no template that has taken the VMID of its original', () => {
+    const orphan = createRow('north', 100, { isReplica: true, sourceVmid: 9000, state: 'ORPHANED' });
+    const [unrelated, deleted] = buildLineage([createRow('north', 9000), orphan]);
+    expect([unrelated?.replicas, deleted?.template, deleted?.replicas]).toEqual([[], undefined, [orphan]]);
+  });
+
+  it('finds the rebuild that old replicas name, once', () => {
+    const rows = [100, 101].map((vmid) => createRow('north', vmid, { isReplica: true, sourceVmid: 131 }));
+    const absent = listAbsentSources(rows, [{ clusterId: 'north', vmid: 111 }]);
+    expect(absent).toEqual([{ clusterId: 'north', vmid: 131 }]);
+    expect(listAbsentSources(rows, absent)).toEqual([]);
   });
 
   it('shows no deleted original for the kept copy of a deleted base', () => {

@@ -1,22 +1,24 @@
 import { expect, test } from 'vitest';
 import { nestReplicas } from '../../../../src/dashboard/pages/templates/list-order.ts';
 
-function row(name: string, sourceId?: string) {
+function row(id: string, sourceId?: string) {
   const role = { isReplica: sourceId !== undefined, isClassTemplate: false, sourceClusterId: null };
-  return { ...role, id: name, name, node: 'pve1', source: sourceId ? { id: sourceId } : null };
+  return { ...role, id, source: sourceId ? { id: sourceId } : null };
 }
 
-test.each([
-  ['ASC', ['base', 'orphan', 'Web', '  copy']],
-  ['DESC', ['Web', '  copy', 'orphan', 'base']],
-] as const)('in %s order, only a replica is nested below its original', (direction, expected) => {
+test('only a replica that follows its original is nested, and the order is kept', () => {
   const rows = [
-    row('Web'),
-    { ...row('base', 'Web'), isClassTemplate: true },
-    row('copy', 'Web'),
-    row('orphan', 'gone'),
+    row('rest', 'previous page'),
+    row('web'),
+    row('first', 'web'),
+    row('second', 'web'),
+    { ...row('base', 'web'), isClassTemplate: true },
   ];
-  expect(nestReplicas(rows, direction).map(({ name, isNested }) => (isNested ? `  ${name}` : name))).toEqual(
-    expected,
-  );
+  expect(nestReplicas(rows).map(({ id, isNested }) => (isNested ? `  ${id}` : id))).toEqual([
+    'rest',
+    'web',
+    '  first',
+    '  second',
+    'base',
+  ]);
 });

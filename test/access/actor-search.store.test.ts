@@ -1,0 +1,29 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startHub, type StartedHub } from '../server/start-hub.ts';
+
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ empty: true });
+  const data = ['alice', 'malice', 'Änn.Smith (ann)', 'API_TOKEN'].map((actor) => ({
+    actor,
+    action: actor === 'alice' ? 'createToken' : 'replicate',
+    at: new Date(),
+  }));
+  await hub.store.prisma.auditEvent.createMany({ data });
+});
+afterAll(() => hub.close());
+
+test.each([
+  ['actor: "Alice"', ['alice']],
+  ['actor: "ali"', []],
+  ['actor: "änn.smith"', ['Änn.Smith (ann)']],
+  ['actor: "ann"', ['Änn.Smith (ann)']],
+  ['actorContains: "ALI"', ['malice', 'alice']],
+  ['actorContains: "äNN"', ['Änn.Smith (ann)']],
+  ['actorContains: "_"', ['API_TOKEN']],
+  ['actionContains: "TOKEN"', ['alice']],
+  ['actionContains: "%"', []],
+])('auditEvents(%s) finds %j', async (filter, actors) => {
+  const { data } = await hub.query(`{ auditEvents(${filter}) { nodes { actor } } }`);
+  expect(data).toEqual({ auditEvents: { nodes: actors.map((actor) => ({ actor })) } });
+});
