@@ -38,6 +38,7 @@ export const gateTests = {
   '`template recover`': ['features/replication/recover'],
   'authentication and authorization': [
     'server/{access,auth}/',
+    'access/actor-search.',
     'graphql/{authorization,field-scopes,services}.',
     'graphql/schema/server/server.',
     'store/scoped',

@@ -72,7 +72,12 @@ it('`template-hub audit` lists actions from both local commands and HTTP request
   const audit = (await hub('audit', '--action', 'createToken')).stdout;
   expect(audit).toMatch(/me +127\.0\.0\.1 +createToken +done/);
   expect(audit).toMatch(/command line +– +createToken +done/);
-  for (const line of audit.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
+  const narrow = await runHubInProcess(['audit', '--action', 'createToken'], {
+    ...session,
+    environment: { COLUMNS: '80' },
+  });
+  expect(narrow.stdout).toMatch(/createToken +done +token 1 \(me\)/);
+  for (const line of narrow.stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(80);
   expect((await hub('audit', '--outcome', 'denied')).stdout).toMatch(/unknown .*POST \/graphql/);
 });
 
