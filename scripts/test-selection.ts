@@ -24,6 +24,7 @@ export const gateTests = {
   ],
   'the checks before anything is removed': [
     'features/removals/',
+    '{cli/confirmation,dashboard/confirmations}.',
     'features/*/{safety-checks,*remov*,retention,protected-replicas}.',
     'features/families/handlers/',
     'features/replication/{excluded-replicas,restored-database,reused-vmid}.',
@@ -69,7 +70,7 @@ export const gateTests = {
     'features/builds/templates.',
     'features/classes/{lifecycle,unfinished-deletion}.',
     'features/clones/storages.',
-    'features/families/{aliases,api}.',
+    'features/families/{aliases,api,channel-moves}.',
     'features/links/transfers.',
     'dashboard/{finding-the-way,outcomes,overview,roster}.',
     'webhooks/events.',

@@ -176,7 +176,7 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
       inner.setPolicy({ ...change, clusterId: guard.requireCluster(change.clusterId) }),
     approveRemovals: async (request) =>
       inner.approveRemovals({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
-    resetPolicy: async (clusterId) => inner.resetPolicy(guard.requireCluster(clusterId)),
+    resetPolicy: async (clusterId, request) => inner.resetPolicy(guard.requireCluster(clusterId), request),
     removeReplicas: async (request) =>
       inner.removeReplicas({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
   };

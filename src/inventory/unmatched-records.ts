@@ -1,11 +1,13 @@
 /** Reads and deletes the imported records that match no cluster (`domain/unmatched-records.ts`). Never contacts Proxmox. */
 import type { Prisma } from '../../prisma/types.ts';
+import { assertUnchanged, type Confirmed } from '../domain/confirmation.ts';
 import {
   countByAddress,
   isUnmatchedCluster,
   unknownAddress,
   type UnmatchedAddress,
 } from '../domain/unmatched-records.ts';
+import { digest } from '../lib/digest.ts';
 import { formatEndpoint, listEndpointAliases } from '../lib/endpoint.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { ConfiguredCluster } from '../store/clusters.ts';
@@ -32,7 +34,7 @@ export interface ImportedRecord {
   readonly node?: string | null;
 }
 
-interface ForgetRequest {
+interface ForgetRequest extends Confirmed {
   /** A cluster's ID or address. */
   readonly cluster: string;
   readonly dryRun?: boolean | null;
@@ -64,7 +66,7 @@ export function createImportedRecordService(dependencies: Dependencies): Importe
  */
 export function forgetCluster(
   { store, clusters = [] }: Dependencies,
-  { cluster, dryRun, confirm }: ForgetRequest,
+  { cluster, dryRun, confirm, expectedDigest }: ForgetRequest,
 ): Promise<ImportedRecord[]> {
   return store.transaction(async (database) => {
     const selection = await selectRecords(database, cluster);
@@ -74,6 +76,7 @@ export function forgetCluster(
     );
     if (entry) throw createRefusal({ id: entry.id, configured: true });
     const records = await readRecords(database, selection);
+    assertUnchanged({ expectedDigest }, digest(records), 'The list of records');
     if (dryRun) return records;
     if (confirm !== cluster) {
       const message = `This deletes the imported records of ${cluster}. To continue, repeat the request with confirm: "${cluster}".`;

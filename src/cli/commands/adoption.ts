@@ -57,6 +57,7 @@ const copyDocument = graphql(`
     template(clusterId: $clusterId, vmid: $vmid) {
       isReplica
       sourceVmid
+      digest
     }
   }
 `);
@@ -117,8 +118,11 @@ async function adoptTemplate(
     if (response.adoptTemplate.userErrors[0]?.code === 'CONFIRMATION_NEEDED') {
       const action = `use template ${vmid} of cluster ${clusterId} in place of its original, and delete it without approval when the original changes or is retired`;
       const confirm = String(vmid);
+      const { template: shown } = await api.request(copyDocument, { clusterId, vmid });
       await confirmByName({ options, action, names: [confirm] }, context);
-      response = await api.request(adoptDocument, { input: { ...input, confirm } });
+      response = await api.request(adoptDocument, {
+        input: { ...input, confirm, expectedDigest: shown?.digest },
+      });
     }
     const { template, userErrors } = response.adoptTemplate;
     throwOnUserErrors(userErrors);

@@ -65,7 +65,7 @@ export const keptImagesDocument = graphql(
 const recoverDocument = graphql(
   mutation(
     'recoverTemplate',
-    'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags storages warnings } run { ...RunFields }',
+    'plan { image { ...ImageFields } source { vmid node } name vmid node pool tags storages warnings } digest run { ...RunFields }',
   ),
   [imageFields, runFields],
 );
@@ -110,7 +110,7 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
     (await locateCluster(api, [name], { cluster }));
   const input = { clusterId, name, vmid: options.vmid, node: options.node, pool: options.pool };
   const preview = (from?: number) => mutate(api, recoverDocument, { ...input, from, dryRun: true });
-  const { plan } = await preview(options.from).catch(async (error: unknown) => {
+  const { plan, digest } = await preview(options.from).catch(async (error: unknown) => {
     if (!(error instanceof CommandFailed) || error.code !== 'IMAGE_AMBIGUOUS' || options.json) throw error;
     const { keptImages } = await api.request(keptImagesDocument, { clusterId, name });
     writeBlocks(context, describeKeptImages(keptImages));
@@ -131,7 +131,11 @@ async function recoverTemplate(api: ApiClient, name: string, invocation: Invocat
     ]);
   if (options.dryRun) return;
   await confirmByName({ options, action: `give the nodes this image as ${name}`, names: [name] }, context);
-  const { run } = await mutate(api, recoverDocument, { ...input, from: plan.source.vmid });
+  const { run } = await mutate(api, recoverDocument, {
+    ...input,
+    from: plan.source.vmid,
+    expectedDigest: digest,
+  });
   if (run) await followOwnTemplate(api, run, { clusterId, vmid: plan.vmid }, invocation);
   if (options.json) return;
   const rollbacks = await listRollbackCommands(api, { clusterId, vmid: plan.vmid });

@@ -58,7 +58,7 @@ const listDocument = graphql(
   [pendingFields],
 );
 
-const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalFields }'), [
+const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalFields } digest'), [
   pendingFields,
 ]);
 
@@ -91,13 +91,18 @@ async function approveRemovals(
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const clusterId = await locateCluster(api, references, { cluster: options.cluster, scan: true });
     const { vmids } = await resolveOriginals(api, references, { cluster: clusterId, scan: true });
-    const { removals } = await mutate(api, approveDocument, { clusterId, vmids, dryRun: true });
+    const { removals, digest } = await mutate(api, approveDocument, { clusterId, vmids, dryRun: true });
     const subject = `the removal of ${pluralize(removals.length, 'template or replica', 'templates or replicas')} from cluster ${clusterId}`;
     if (removals.length > 0) {
       if (!options.json) writeBlocks(context, describe(removals));
       await confirmByName({ options, action: `approve ${subject}`, names: [clusterId] }, context);
       const confirmed = removals.map(({ vmid }) => vmid);
-      await mutate(api, approveDocument, { clusterId, vmids: confirmed, confirm: clusterId });
+      await mutate(api, approveDocument, {
+        clusterId,
+        vmids: confirmed,
+        confirm: clusterId,
+        expectedDigest: digest,
+      });
     }
     if (options.json) writeJson(context.stdout, removals);
     else

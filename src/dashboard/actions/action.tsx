@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { fail, hasFailed, succeeded, type Outcome } from '../live/outcome.ts';
+import { fail, hasFailed, isStale, succeeded, type Outcome } from '../live/outcome.ts';
+import { refetchAll } from '../live/queries.ts';
 import { attempt } from './attempt.ts';
 import { showOutcome } from './toasts.tsx';
 
@@ -33,6 +34,7 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
     const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
     const outcome = isConflict ? fail(conflictMessage) : response;
     if (isConflict || !hasFailed(outcome)) key.current = createKey();
+    if (isStale(outcome)) refetchAll();
     // The user may have closed the form in the meantime.
     const isShownInForm = showsFailure && isMounted.current && hasFailed(outcome);
     if (!isShownInForm) showOutcome(outcome, success);

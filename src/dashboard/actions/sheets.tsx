@@ -2,8 +2,8 @@ import { TriangleAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
-import { combineOutcomes, hasFailed } from '../live/outcome.ts';
-import { useAction, type Action } from './action.tsx';
+import { combineOutcomes, hasFailed, isStale, type Outcome } from '../live/outcome.ts';
+import { useAction } from './action.tsx';
 import { getButtonClass } from './button-class.ts';
 import { Feedback, PreviewFeedback } from './feedback.tsx';
 import { FormErrors } from './form-errors.tsx';
@@ -16,6 +16,8 @@ export interface ActionRequest {
   readonly idempotencyKey: string | null;
   /** Confirmation text entered by the user. */
   readonly confirm?: string;
+  /** The `digest` of the dry run that the user has confirmed. */
+  readonly expectedDigest?: string | null;
 }
 
 interface ConfirmationProps {
@@ -64,7 +66,10 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const confirm = async () => {
     const outcome = await run(
       ({ idempotencyKey }) =>
-        submit({ dryRun: false, idempotencyKey, confirm: typed || undefined }, plan ?? undefined),
+        submit(
+          { dryRun: false, idempotencyKey, confirm: typed || undefined, expectedDigest: preview.digest },
+          plan ?? undefined,
+        ),
       success,
     );
     if (!hasFailed(outcome)) onClose();
@@ -116,20 +121,28 @@ function useEdited() {
 
 interface FormSheetProps extends ConfirmationProps {
   readonly children?: ComponentChildren;
-  readonly action: Action;
+  /** The current digest of the object to change. `action` gets the one with which the dialog opened. */
+  readonly digest?: string;
+  action(request: { readonly idempotencyKey: string; readonly expectedDigest?: string }): Promise<Outcome>;
   /** Disables the submit button. */
   readonly isIncomplete?: boolean;
 }
 
 /** Shows a form or confirmation dialog that closes when its action succeeds. */
 export function FormSheet(props: FormSheetProps) {
-  const { title, start, warning, success, children, action, onClose } = props;
+  const { title, start, warning, success, children, digest, action, onClose } = props;
   const { isBusy, failure, run } = useAction({ showsFailure: true });
   const { unsaved, markEdited } = useEdited();
   const form = useId();
+  const opened = useRef<{ digest?: string; wasRefused?: boolean }>({}).current;
+  opened.digest ??= digest;
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (!hasFailed(await run(action, success))) onClose();
+    // After a refusal, the user knows of the change, and confirms what the page shows by then.
+    const expectedDigest = opened.wasRefused ? digest : opened.digest;
+    const outcome = await run((request) => action({ ...request, expectedDigest }), success);
+    opened.wasRefused ||= isStale(outcome);
+    if (!hasFailed(outcome)) onClose();
   };
   const button = (
     <button form={form} class={getSubmitClass(props)} disabled={isBusy || props.isIncomplete}>

@@ -5,6 +5,8 @@ import { attempt } from './attempt.ts';
 /** The result of a dry run: the planned changes, or the errors that prevented planning. */
 export interface PreviewResult<Plan> extends Outcome {
   readonly plan: Plan | null;
+  /** Identifies the plan, so that the server can refuse to carry out another. */
+  readonly digest?: string | null;
 }
 
 /** The state of a dry-run preview. The previous result stays available while a new result loads. */

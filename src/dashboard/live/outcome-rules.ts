@@ -35,6 +35,10 @@ function readWarning({ warning }: { warning: string | null }): Partial<Outcome> 
   return { warnings: warning === null ? [] : [warning] };
 }
 
+function readWarnings({ warnings }: { warnings: string[] }): Partial<Outcome> {
+  return { warnings };
+}
+
 function listLineWarnings(plan: { lines: { warnings: { message: string }[] }[] }): string[] {
   return plan.lines.flatMap(({ warnings }) => warnings.map(({ message }) => message));
 }
@@ -109,6 +113,12 @@ export const outcomeRules: Readonly<Partial<Record<string, OutcomeRule>>> = {
     graphql('fragment Outcome on RetryReplicationRunPayload { run { databaseId } }'),
     readRun,
   ),
+  promoteVersion: defineRule(graphql('fragment Outcome on PromoteVersionPayload { warnings }'), readWarnings),
+  rollbackChannel: defineRule(
+    graphql('fragment Outcome on RollbackChannelPayload { warnings }'),
+    readWarnings,
+  ),
+  revokeVersion: defineRule(graphql('fragment Outcome on RevokeVersionPayload { warnings }'), readWarnings),
   buildFamily: defineRule(graphql('fragment Outcome on BuildFamilyPayload { run { databaseId } }'), readRun),
   planLinks: defineRule(
     graphql(

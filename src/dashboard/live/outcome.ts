@@ -30,6 +30,11 @@ export function hasFailed({ userErrors }: Outcome): boolean {
   return userErrors.length > 0;
 }
 
+/** Returns whether the server has refused because what the user confirmed has changed. */
+export function isStale({ userErrors }: Outcome): boolean {
+  return userErrors.some(({ code }) => code === 'STATE_CHANGED');
+}
+
 /** Joins the outcomes of the requests of one action, without repeating a message. */
 export function combineOutcomes(...outcomes: readonly Partial<Outcome>[]): Outcome {
   const errors = outcomes.flatMap(({ userErrors = [] }) => userErrors);

@@ -129,7 +129,15 @@ export const createClassSchema = z.strictObject({
 
 export const rosterPreviewSchema = z.strictObject({ roster, rosterOptions });
 
-const runFields = { classId, trigger, dryRun: z.boolean().default(false), idempotencyKey: key };
+const expectedDigest = z.string().optional();
+
+const runFields = {
+  classId,
+  trigger,
+  dryRun: z.boolean().default(false),
+  idempotencyKey: key,
+  expectedDigest,
+};
 
 /** `baseVmid` chooses among the bases with a standing order. */
 const cloneFields = { ...runFields, baseVmid: vmidSchema.optional() };
@@ -240,6 +248,7 @@ export const registerClassTemplateSchema = z.strictObject({
   name: displayName.optional(),
   /** Whether to validate the request without saving anything. */
   dryRun: z.boolean().default(false),
+  expectedDigest,
 });
 
 export const attachMachineSchema = z.strictObject({

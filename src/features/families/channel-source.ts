@@ -12,9 +12,11 @@ import {
   readEvaluation,
   type Evaluation,
 } from '../placements/index.ts';
+import { isAmbiguousName } from './plan/channel-names.ts';
 import { parseVersionBuilds } from './plan/claims.ts';
 import { compareVersions, computeVersionState } from './plan/versions.ts';
 import { loadFamilyLookup, readFamilies } from './repository.ts';
+import { parseStoredFamily } from './spec.ts';
 
 /** Tells lookups what channels, versions and aliases mean. */
 export const familyChannels: ChannelSource = {
@@ -72,7 +74,8 @@ async function followAlias(
 }
 
 async function findVersion({ store: { prisma } }: LookupContext, request: ResolutionRequest) {
-  if ((await prisma.family.count({ where: { name: request.name } })) === 0) return undefined;
+  const family = await prisma.family.findFirst({ where: { name: request.name }, select: { spec: true } });
+  if (!family) return undefined;
   // `request.channel` names a channel or, if there is no such channel, a version.
   const whereNamed = { family: { name: request.name }, name: request.channel };
   const channel = await prisma.familyChannel.findFirst({ where: whereNamed, select: { id: true } });
@@ -80,7 +83,14 @@ async function findVersion({ store: { prisma } }: LookupContext, request: Resolu
     where: channel ? { channels: { some: channel } } : whereNamed,
     select: { id: true, name: true, revokedFrom: true, revokedReason: true },
   });
+  // A channel that is named like a version starts with a digit or `v`. Other lookups skip the check.
+  const isAmbiguous =
+    channel !== null &&
+    /^v?\d/.test(request.channel) &&
+    isAmbiguousName(parseStoredFamily(family.spec).version.order, request.channel, version?.name) &&
+    (await prisma.familyVersion.count({ where: whereNamed })) > 0;
   const pointer = {
+    isAmbiguous,
     isChannel: channel !== null,
     version: version?.name ?? null,
     revokedFrom: version?.revokedFrom ?? null,

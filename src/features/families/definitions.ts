@@ -1,15 +1,23 @@
 import { aliasClashAdvice, findAliasClash } from '../../domain/alias-scope.ts';
+import type { Confirmed } from '../../domain/confirmation.ts';
 import { findMissingTrust } from '../../domain/trust.ts';
 import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import { plainMessages } from '../../lib/validation.ts';
 import type { Database } from '../../store/database.ts';
 import { markDiscarded } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
+import { assertSameFamily } from './plan/digest.ts';
 import { assignOriginals } from './plan/membership.ts';
 import { compareVersions, isValidVersion } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
-import type { FamilyContext } from './releases.ts';
-import { canJoinFamily, requireFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
+import {
+  canJoinFamily,
+  requireFamily,
+  lockFamilies,
+  readFamilies,
+  readOriginals,
+  type FamilyContext,
+} from './repository.ts';
 import {
   buildableFamilySchema,
   familySchema,
@@ -35,7 +43,7 @@ export interface FamilyMember {
 }
 
 /** A request to create or replace a family. */
-export interface FamilyChange {
+export interface FamilyChange extends Confirmed {
   /** Unvalidated definition in the format of the clusters file. Replaces any family with the same name. */
   readonly family: unknown;
   /** Whether to list the matching originals without saving the family. */
@@ -55,7 +63,7 @@ export interface SavedFamily {
  */
 export async function saveFamily(
   context: FamilyContext,
-  { family, dryRun = false }: FamilyChange,
+  { family, dryRun = false, expectedDigest }: FamilyChange,
 ): Promise<SavedFamily> {
   const { store } = context;
   const spec = await parseFamily(store.prisma, family);
@@ -71,15 +79,20 @@ export async function saveFamily(
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
   const members = listMembers(spec, before ? specs : [...specs, spec], originals);
-  if (!dryRun) await storeFamily(context, spec);
+  if (!dryRun) await storeFamily(context, spec, { expectedDigest });
   return { name, members };
 }
 
 /** Stores a validated family. Its clusters need not be in the database yet. */
-export async function storeFamily(context: FamilyContext, spec: FamilySpec): Promise<void> {
+export async function storeFamily(
+  context: FamilyContext,
+  spec: FamilySpec,
+  request: Confirmed = {},
+): Promise<void> {
   const { name } = spec;
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
+    assertSameFamily(request, name, (await readFamilies(database, [name]))[0]);
     // A dormant family came from the clusters file. Once overwritten, it is managed through the API.
     const data = { spec: formatFamily(spec), priority: apiFamilyPriority, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
@@ -102,24 +115,26 @@ export async function removeFamily(
     name,
     deleteTemplates = false,
     dryRun = false,
-  }: { name: string; deleteTemplates?: boolean; dryRun?: boolean },
+    expectedDigest,
+  }: Confirmed & { name: string; deleteTemplates?: boolean; dryRun?: boolean },
 ): Promise<{ readonly name: string }> {
   await store.transaction(async (database) => {
     await lockFamilies(database);
-    const { id, fromFile } = await requireFamily(database, name);
-    if (fromFile)
+    const family = await requireFamily(database, name);
+    if (family.fromFile)
       throw new FamilyError(
         'FAMILY_READ_ONLY',
         `Family ${name} is defined in the clusters file. Edit that file to remove it.`,
         ['family'],
       );
+    assertSameFamily({ expectedDigest }, name, family);
     if (dryRun) return;
     for (const { token, plan } of await database.imageBuild.findMany({ where: { family: name } }))
       await database.imageBuild.update({
         where: { token },
         data: { plan: markDiscarded(plan, deleteTemplates) },
       });
-    await database.family.delete({ where: { id } });
+    await database.family.delete({ where: { id: family.id } });
   });
   return { name };
 }

@@ -31,10 +31,12 @@ export { readGateFamilies, readGracePeriodEnds } from './gate-facts.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { familyChannels } from './channel-source.ts';
 export { latestChannel } from './plan/channels.ts';
+export { digestFamily } from './plan/digest.ts';
 export { compareVersions, computeVersionState } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
 export { createChangeDetector, createFamilyReconciler, reconcileFamilies } from './reconciler.ts';
-export type { ChannelMoveResult, RevocationResult } from './releases.ts';
+export type { ChannelMoveResult } from './releases.ts';
+export type { RevocationResult } from './revocations.ts';
 export {
   requireFamily,
   loadFamilyLookup,

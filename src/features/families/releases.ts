@@ -1,36 +1,34 @@
 import { findPreviousVersion } from '../../domain/channel-history.ts';
+import { assertUnchanged, type Confirmed, type Digested } from '../../domain/confirmation.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
-import type { Clock } from '../../lib/clock.ts';
+import { digest } from '../../lib/digest.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Database } from '../../store/database.ts';
-import type { Store } from '../../store/store.ts';
-import { describeGaps, listVersionBlockers, readEvaluation } from '../placements/index.ts';
+import { describeGaps, listVersionBlockers, readEvaluation, type Evaluation } from '../placements/index.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
+import { findChannelNameIssue } from './plan/channel-names.ts';
 import { findChannelVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
+import { assertSameFamily } from './plan/digest.ts';
+import { warnOfMissingCopies } from './plan/missing-copies.ts';
 import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
-import { applyRevocation, findLatestAfterRevocation, type Revocation } from './plan/revocation.ts';
-import { computeVersionState, type VersionFacts } from './plan/versions.ts';
+import { computeVersionState } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import {
   readFamilies,
+  readVersionFacts,
   requireFamily,
   requireVersion,
   lockFamilies,
+  type FamilyContext,
   type StoredFamily,
 } from './repository.ts';
-import { writeRevocation } from './revocation-writer.ts';
-import { familyName } from './spec.ts';
-
-export interface FamilyContext {
-  readonly store: Store;
-  readonly clock: Clock;
-}
+import { revokeVersion } from './revocations.ts';
 
 /** A request to change a channel. */
-export interface ChannelRequest {
+export interface ChannelRequest extends Confirmed {
   readonly family: string;
   readonly channel: string;
   /** The reason for moving the channel, which is recorded in the channel history. */
@@ -50,11 +48,14 @@ export interface PromotionRequest extends ChannelRequest {
   readonly force?: boolean;
 }
 
-export interface ChannelMoveResult {
+/** Only a rollback has a digest. A promotion is confirmed with that of its family. */
+export interface ChannelMoveResult extends Partial<Digested> {
   readonly family: string;
   readonly channel: string;
   readonly from: string | null;
   readonly to: string;
+  /** Says which nodes lack the new version. */
+  readonly warnings: readonly string[];
 }
 
 /**
@@ -66,7 +67,8 @@ export async function promoteVersion(
   { store, clock }: FamilyContext,
   promotion: PromotionRequest,
 ): Promise<ChannelMoveResult> {
-  await acceptRebuild({ store, clock }, promotion);
+  const repeatedId = await findRepeatedPromotion({ store, clock }, promotion);
+  if (repeatedId !== undefined) await reconcileFamilies({ store, clock }, repeatedId);
   const evaluation = await readEvaluation({ store, clock });
   const databaseId = await readDatabaseId(store);
   const now = clock.now();
@@ -74,7 +76,10 @@ export async function promoteVersion(
     await lockFamilies(database);
     const family = await requireFamily(database, promotion.family);
     const { channel, force = false } = promotion;
-    validateChannelName(family, channel);
+    // Accepting a rebuild has changed the family after its check.
+    if (repeatedId === undefined) assertSameFamily(promotion, family.name, family);
+    const issue = findChannelNameIssue(family, channel);
+    if (issue) throw new FamilyError('INVALID_INPUT', issue, ['channel']);
     const [version] = await readVersionFacts(database, [requireVersion(family, promotion.version)]);
     if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
     const rejection = validateChannelMove({ channel, version, force, now });
@@ -84,31 +89,22 @@ export async function promoteVersion(
       const field = code === 'CHANNEL_READ_ONLY' ? 'channel' : 'version';
       throw new FamilyError(code, [message, ...describeGaps(blockers)].join(' '), [field]);
     }
-    return moveChannel(database, family, promotion, { to: version, now, databaseId });
+    return moveChannel(database, family, promotion, { to: version, now, databaseId, evaluation });
   });
 }
 
-/** Lets a promoted version accept a rebuilt original if the promotion is repeated with `force`. */
-async function acceptRebuild(context: FamilyContext, promotion: PromotionRequest): Promise<void> {
+/** Returns the ID of a promoted version whose promotion is repeated with `force`. It may then accept a rebuilt original. */
+async function findRepeatedPromotion(
+  { store }: FamilyContext,
+  promotion: PromotionRequest,
+): Promise<number | undefined> {
   const { channel, force, dryRun } = promotion;
-  if (!force || dryRun || channel === latestChannel) return;
-  const family = await requireFamily(context.store.prisma, promotion.family);
+  if (!force || dryRun || channel === latestChannel) return undefined;
+  const family = await requireFamily(store.prisma, promotion.family);
+  assertSameFamily(promotion, family.name, family);
   const { id, revokedFrom } = requireVersion(family, promotion.version);
   const isRepeated = family.channels.some(({ name, versionId }) => name === channel && versionId === id);
-  if (isRepeated && revokedFrom === null) await reconcileFamilies(context, id);
-}
-
-function validateChannelName({ channels }: StoredFamily, channel: string): void {
-  const { error } = familyName.safeParse(channel);
-  if (error)
-    throw new FamilyError('INVALID_INPUT', `The channel name ${error.issues[0]?.message}`, ['channel']);
-  const names = channels.map(({ name }) => name);
-  const similar = names.find(
-    (name) => name !== latestChannel && name.toLowerCase() === channel.toLowerCase(),
-  );
-  if (similar === undefined || names.includes(channel)) return;
-  const message = `Cannot create channel ${channel}: it differs from channel ${similar} only in case, so both would have the same Proxmox tag. Use ${similar} or another name.`;
-  throw new FamilyError('INVALID_INPUT', message, ['channel']);
+  return isRepeated && revokedFrom === null ? id : undefined;
 }
 
 function findChannel(family: StoredFamily, channel: string): StoredFamily['channels'][number] {
@@ -137,6 +133,7 @@ export async function removeChannel(
       const message = `Channel ${latestChannel} is managed automatically and cannot be removed.`;
       throw new FamilyError('CHANNEL_READ_ONLY', message, ['channel']);
     }
+    assertSameFamily(removal, family.name, family);
     if (dryRun) return;
     await database.familyChannel.delete({ where: { id } });
     await recordMove(database, family, removal, { at, databaseId });
@@ -156,12 +153,13 @@ export async function rollbackChannel(
 ): Promise<ChannelMoveResult> {
   await rejectPlainTemplate(store.prisma, rollback.family);
   if (rollback.channel === latestChannel) return rollbackLatest({ store, clock }, rollback);
+  const evaluation = await readEvaluation({ store, clock });
   const databaseId = await readDatabaseId(store);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await requireFamily(database, rollback.family);
-    const { name: channel } = findChannel(family, rollback.channel);
+    const { name: channel, versionId } = findChannel(family, rollback.channel);
     const moves = await database.channelMove.findMany({
       where: { familyId: family.id, channel },
       orderBy: { id: 'asc' },
@@ -178,7 +176,13 @@ export async function rollbackChannel(
       const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version. Revoked, deleted and rebuilt versions are skipped. Promote a version instead.`;
       throw await refuseRollback(database, family, message);
     }
-    return moveChannel(database, family, { ...rollback, isRollback: true }, { to: target, now, databaseId });
+    const effects = digest([versionId, target.id]);
+    assertUnchanged(rollback, effects, `The rollback of ${family.name}@${channel}`);
+    const move = { to: target, now, databaseId, evaluation };
+    return {
+      ...(await moveChannel(database, family, { ...rollback, isRollback: true }, move)),
+      digest: effects,
+    };
   });
 }
 
@@ -219,37 +223,21 @@ async function rollbackLatest(context: FamilyContext, rollback: ChannelRequest):
   const { prisma } = context.store;
   const family = await requireFamily(prisma, rollback.family);
   const current = findChannelVersion(family, latestChannel)?.name;
-  const versions = await readVersionFacts(prisma, family.versions);
-  const to = findLatestAfterRevocation({ family: family.spec, versions, current, now: context.clock.now() });
-  if (current === undefined || to === undefined) {
+  const request = { ...rollback, version: current ?? '', reason: 'Rolled back' };
+  const preview =
+    current === undefined ? undefined : await revokeVersion(context, { ...request, dryRun: true });
+  const to = preview?.latestVersion;
+  if (!preview || !to) {
     const reason = current
       ? `no earlier version is ready. If ${current} must not be cloned even so, revoke it`
       : 'it has no version';
     const message = `Cannot roll back ${family.name}@${latestChannel}: ${reason}.`;
     throw await refuseRollback(prisma, family, message);
   }
+  const { version, warnings } = preview;
   const reason = rollback.reason?.trim() || `Rolled back to ${to}`;
-  await revokeVersion(context, { ...rollback, version: current, reason });
-  return { family: family.name, channel: latestChannel, from: current, to };
-}
-
-/** Adds a `hasOriginal` flag to each version, ignoring original templates that are being removed. */
-async function readVersionFacts(
-  database: Pick<Database, 'template' | 'replicationStep'>,
-  versions: StoredFamily['versions'],
-): Promise<(VersionFacts & { readonly id: number })[]> {
-  const originals = await database.template.findMany({
-    where: { versionId: { in: versions.map(({ id }) => id) }, isReplica: false, state: { not: 'MISSING' } },
-    select: { versionId: true, clusterId: true, vmid: true },
-  });
-  const removals = await database.replicationStep.findMany({
-    where: { kind: 'REMOVE', phase: 'REMOVING' },
-    select: { clusterId: true, vmid: true },
-  });
-  const removing = new Set(removals.map(({ clusterId, vmid }) => `${clusterId}/${vmid}`));
-  const remaining = originals.filter(({ clusterId, vmid }) => !removing.has(`${clusterId}/${vmid}`));
-  const presentVersionIds = new Set(remaining.map(({ versionId }) => versionId));
-  return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
+  if (!rollback.dryRun) await revokeVersion(context, { ...request, reason, expectedDigest: preview.digest });
+  return { family: family.name, channel: latestChannel, from: version, to, digest: preview.digest, warnings };
 }
 
 type MoveRequest = ChannelRequest & { readonly isRollback?: boolean };
@@ -281,15 +269,24 @@ async function recordMove(
   });
 }
 
+interface Move {
+  readonly to: { readonly id: number; readonly name: string };
+  readonly now: number;
+  readonly databaseId: string;
+  readonly evaluation: Evaluation;
+}
+
 async function moveChannel(
   database: Database,
   family: StoredFamily,
   request: MoveRequest,
-  { to, now, databaseId }: { to: { id: number; name: string }; now: number; databaseId: string },
+  { to, now, databaseId, evaluation }: Move,
 ): Promise<ChannelMoveResult> {
   const { channel, dryRun } = request;
   const from = findChannelVersion(family, channel);
-  const moved = { family: family.name, channel, from: from?.name ?? null, to: to.name };
+  const fromIds = (from ? [from] : family.versions).map(({ id }) => id);
+  const warnings = warnOfMissingCopies(evaluation, { fromIds, to });
+  const moved = { family: family.name, channel, from: from?.name ?? null, to: to.name, warnings };
   const last = await database.channelMove.findFirst({
     where: { familyId: family.id, channel },
     orderBy: { id: 'desc' },
@@ -306,103 +303,4 @@ async function moveChannel(
   });
   await recordMove(database, family, request, { toVersion: to.name, at, databaseId });
   return moved;
-}
-
-export interface RevocationRequest extends Revocation {
-  readonly family: string;
-  readonly version: string;
-  /** Whether to preview the revocation without applying it. */
-  readonly dryRun?: boolean;
-}
-
-export interface RevocationResult {
-  readonly family: string;
-  readonly version: string;
-  readonly from: Date;
-  /** Channels that still point to the revoked version. Lookups fail until a user moves these channels. */
-  readonly channels: readonly string[];
-  /** IDs of the classes created from the version. */
-  readonly classIds: readonly number[];
-}
-
-/**
- * Revokes a version. `latest` moves to another version automatically. See `applyRevocation` for a repeated request.
- *
- * @throws {FamilyError} `INVALID_INPUT`, `FAMILY_NOT_FOUND` or `VERSION_NOT_FOUND`
- */
-export async function revokeVersion(
-  context: FamilyContext,
-  revocation: RevocationRequest,
-): Promise<RevocationResult> {
-  const { store, clock } = context;
-  const { reason, actor, dryRun = false } = revocation;
-  if (reason.trim() === '')
-    throw new FamilyError(
-      'INVALID_INPUT',
-      'A reason is required to revoke a version. The reason is shown to clients that request the revoked version.',
-      ['reason'],
-    );
-  const at = new Date(clock.now());
-  const revoked = await store.transaction(async (database) => {
-    await lockFamilies(database);
-    const family = await requireFamily(database, revocation.family);
-    const version = requireVersion(family, revocation.version);
-    const originals = await database.template.findMany({ where: { versionId: version.id } });
-    const classes = await database.class.findMany({
-      where: {
-        state: { not: 'DELETED' },
-        OR: originals.map(({ clusterId, vmid }) => ({ clusterId, sourceVmid: vmid })),
-      },
-      select: { id: true },
-      orderBy: { id: 'asc' },
-    });
-    const channels = family.channels.filter(({ versionId }) => versionId === version.id);
-    const data = applyRevocation(version, revocation, at);
-    const from = data?.revokedFrom ?? version.revokedFrom ?? at;
-    if (data && !dryRun) {
-      await writeRevocation(database, version, { ...data, now: at.getTime() });
-      const when = from > at ? ` with effect from ${from.toISOString()}` : '';
-      const message = `Version ${version.name} of ${family.name} was revoked by ${actor}${when}: ${reason}`;
-      const subject = { family: family.name, version: version.name };
-      await database.hubEvent.create({ data: { at, kind: 'VERSION_REVOKED', ...subject, message } });
-    }
-    return {
-      family: family.name,
-      version: version.name,
-      from,
-      channels: channels.map(({ name }) => name).filter((name) => name !== 'latest'),
-      classIds: classes.map(({ id }) => id),
-    };
-  });
-  if (!dryRun) await reconcileFamilies(context);
-  return revoked;
-}
-
-export type UnrevokeRequest = Pick<RevocationRequest, 'family' | 'version' | 'dryRun'>;
-
-/**
- * Undoes or cancels the revocation of a version. Has no effect if the version is not revoked.
- *
- * @throws {FamilyError} `FAMILY_NOT_FOUND` or `VERSION_NOT_FOUND`
- */
-export async function unrevokeVersion(
-  context: FamilyContext,
-  { family, version, dryRun = false }: UnrevokeRequest,
-): Promise<{ readonly name: string }> {
-  await context.store.transaction(async (database) => {
-    await lockFamilies(database);
-    const stored = requireVersion(await requireFamily(database, family), version);
-    if (dryRun || stored.revokedFrom === null) return;
-    await writeRevocation(database, stored, {
-      revokedFrom: null,
-      revokedReason: null,
-      revokedBy: null,
-      revokedByAdmin: false,
-      retiredAt: null,
-      now: context.clock.now(),
-    });
-    await database.versionClone.deleteMany({ where: { versionId: stored.id } });
-  });
-  if (!dryRun) await reconcileFamilies(context);
-  return { name: version };
 }

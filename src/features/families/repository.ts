@@ -9,15 +9,22 @@ import { z } from 'zod';
 import type { Family, FamilyChannel, FamilyVersion, Integrity, Prisma } from '../../../prisma/types.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
+import type { Clock } from '../../lib/clock.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
 import { FamilyError } from './errors.ts';
 import type { DetachedReplica } from './plan/builds.ts';
 import type { BuildOriginal } from './plan/claims.ts';
 import { createAssigner } from './plan/membership.ts';
-import { isValidVersion } from './plan/versions.ts';
+import { isValidVersion, type VersionFacts } from './plan/versions.ts';
 import { hasRetention, parseStoredFamily, type FamilySpec } from './spec.ts';
+
+export interface FamilyContext {
+  readonly store: Store;
+  readonly clock: Clock;
+}
 
 export interface StoredFamily extends Pick<Family, 'id' | 'name' | 'fromFile' | 'warnings'> {
   readonly spec: FamilySpec;
@@ -268,4 +275,23 @@ export async function lockFamilies(database: Pick<Database, 'lease'>): Promise<n
 /** Returns the number of times the family lock has been acquired. */
 export async function countLocks(database: Pick<Database, 'lease'>): Promise<number> {
   return (await database.lease.findUnique({ where: { name: lockName } }))?.fence ?? 0;
+}
+
+/** Adds a `hasOriginal` flag to each version, ignoring original templates that are being removed. */
+export async function readVersionFacts(
+  database: Pick<Database, 'template' | 'replicationStep'>,
+  versions: StoredFamily['versions'],
+): Promise<(VersionFacts & { readonly id: number })[]> {
+  const originals = await database.template.findMany({
+    where: { versionId: { in: versions.map(({ id }) => id) }, isReplica: false, state: { not: 'MISSING' } },
+    select: { versionId: true, clusterId: true, vmid: true },
+  });
+  const removals = await database.replicationStep.findMany({
+    where: { kind: 'REMOVE', phase: 'REMOVING' },
+    select: { clusterId: true, vmid: true },
+  });
+  const removing = new Set(removals.map(({ clusterId, vmid }) => `${clusterId}/${vmid}`));
+  const remaining = originals.filter(({ clusterId, vmid }) => !removing.has(`${clusterId}/${vmid}`));
+  const presentVersionIds = new Set(remaining.map(({ versionId }) => versionId));
+  return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }

@@ -1,13 +1,7 @@
 import { removeFamily, saveFamily } from './definitions.ts';
-import {
-  promoteVersion,
-  removeChannel,
-  revokeVersion,
-  rollbackChannel,
-  unrevokeVersion,
-  type FamilyContext,
-  type PromotionRequest,
-} from './releases.ts';
+import { promoteVersion, removeChannel, rollbackChannel, type PromotionRequest } from './releases.ts';
+import type { FamilyContext } from './repository.ts';
+import { revokeVersion, unrevokeVersion } from './revocations.ts';
 
 /**
  * Manages families, channels and revocations. A rejected request throws a `FamilyError` and changes nothing.

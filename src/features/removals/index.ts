@@ -9,6 +9,7 @@
 export { recordDatabaseLoss } from './database-loss.ts';
 export {
   approveRemovals,
+  digestRemovals,
   authorizeRemoval,
   deletePendingRemoval,
   gateRemovals,

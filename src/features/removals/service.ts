@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { PendingRemoval } from '../../../prisma/types.ts';
+import { assertUnchanged } from '../../domain/confirmation.ts';
 import type { Reason } from '../../domain/reason.ts';
 import {
   findConfirmationError,
@@ -9,6 +10,7 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { JobError, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
+import { digest } from '../../lib/digest.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type {
@@ -155,6 +157,11 @@ export async function listPendingRemovals(
   });
 }
 
+/** Covers each template, and the circumstances of its removal. */
+export function digestRemovals(removals: readonly PendingRemoval[]): string {
+  return digest(removals.map(({ vmid, basis }) => [vmid, basis]));
+}
+
 /**
  * Approves removals and returns them as they were before the approval. Later runs remove the templates.
  *
@@ -162,7 +169,7 @@ export async function listPendingRemovals(
  */
 export async function approveRemovals(
   store: Store,
-  { clusterId, vmids, confirm, dryRun = false }: ApprovalRequest,
+  { clusterId, vmids, confirm, expectedDigest, dryRun = false }: ApprovalRequest,
 ): Promise<PendingRemoval[]> {
   const waiting = (await listPendingRemovals(store.prisma, clusterId)).filter(
     ({ vmid, needsApproval }) => needsApproval && (vmids?.includes(vmid) ?? true),
@@ -173,6 +180,7 @@ export async function approveRemovals(
       'TEMPLATE_NOT_FOUND',
       `Template ${unknown} in cluster ${clusterId} has no pending removal that needs approval.`,
     ).suggest('template-hub removal list');
+  assertUnchanged({ expectedDigest }, digestRemovals(waiting), 'The list of removals');
   if (dryRun) return waiting;
   const unconfirmed = findConfirmationError({ count: waiting.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);

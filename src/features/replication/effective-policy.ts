@@ -1,5 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ReplicationPolicy as StoredPolicy } from '../../../prisma/types.ts';
+import { assertUnchanged, type Confirmed } from '../../domain/confirmation.ts';
+import { digest } from '../../lib/digest.ts';
+import type { Database } from '../../store/database.ts';
 import {
   inQuietHours,
   replicationPolicySchema,
@@ -33,6 +36,25 @@ export async function readPolicies(
   });
   const stored = new Map(rows.map((row) => [row.clusterId, row]));
   return new Map(configuredIds.map((id) => [id, choosePolicy(engine, id, stored.get(id) ?? null)]));
+}
+
+export function digestPolicy({ source, policy }: EffectivePolicy): string {
+  return digest([source, policy]);
+}
+
+/** Checks, in the transaction that replaces a policy, that it is the one that the user saw. @throws {HubError} `STATE_CHANGED` */
+export async function assertSamePolicy(
+  engine: PolicySources,
+  database: Database,
+  request: Confirmed & { readonly clusterId: string },
+): Promise<void> {
+  const { clusterId } = request;
+  const stored = await database.replicationPolicy.findUnique({ where: { clusterId } });
+  assertUnchanged(
+    request,
+    digestPolicy(choosePolicy(engine, clusterId, stored)),
+    `The policy of cluster ${clusterId}`,
+  );
 }
 
 /** Returns the policy with `paused` set if the cluster is paused. */

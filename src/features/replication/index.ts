@@ -4,8 +4,9 @@
  * `service.ts` creates the Replicator, through which the API and other features request scans, plans and runs.
  */
 
+export { digestTemplateState } from './adoption.ts';
 export { clearAbandonedWork } from './automatic-runs.ts';
-export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
+export { digestPolicy, listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { listWarningsToStore } from './findings.ts';
 export { recoverStepHandler } from './handlers/recover-step.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';

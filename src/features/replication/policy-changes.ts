@@ -1,3 +1,4 @@
+import type { Confirmed } from '../../domain/confirmation.ts';
 import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import {
   getCluster,
@@ -12,7 +13,7 @@ import {
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../placements/index.ts';
-import { applyFilePause, applyPause, readPolicies } from './effective-policy.ts';
+import { applyFilePause, applyPause, assertSamePolicy, readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
@@ -28,7 +29,7 @@ export async function setPolicy(
   engine: ReplicationRuntime,
   change: PolicyChange,
 ): Promise<PolicyChangeResult> {
-  const { clusterId, idempotencyKey, dryRun = false } = change;
+  const { clusterId, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
   const policy = validatePolicy(change.policy);
   const effective = applyFilePause(engine, clusterId, policy);
@@ -46,7 +47,7 @@ export async function setPolicy(
       warnings: [...pauseWarnings, ...(plan?.warnings ?? [])],
     };
   }
-  const storedAt = await storePolicy(engine, { clusterId, policy, idempotencyKey });
+  const storedAt = await storePolicy(engine, { ...change, policy });
   requestPlanRefresh(engine, cluster);
   return {
     clusterId,
@@ -99,10 +100,11 @@ async function checkPolicyNames(
 
 async function storePolicy(
   engine: ReplicationRuntime,
-  { clusterId, policy, idempotencyKey }: PolicyChange & { policy: ReplicationPolicy },
+  { clusterId, policy, idempotencyKey, expectedDigest }: PolicyChange & { policy: ReplicationPolicy },
 ): Promise<Date> {
   const options = { key: idempotencyKey, mutation: 'setReplicationPolicy', input: { clusterId, policy } };
   const [storedAt] = await runIdempotent(engine, options, async (database) => {
+    await assertSamePolicy(engine, database, { clusterId, expectedDigest });
     const now = engine.clock.now();
     const data = { policy: JSON.stringify(policy), updatedAt: new Date(now) };
     await database.replicationPolicy.upsert({
@@ -122,9 +124,16 @@ async function storePolicy(
  *
  * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
-export async function resetPolicy(engine: ReplicationRuntime, clusterId: string): Promise<EffectivePolicy> {
+export async function resetPolicy(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  request: Confirmed = {},
+): Promise<EffectivePolicy> {
   const cluster = getCluster(engine, clusterId);
-  const { count } = await engine.store.prisma.replicationPolicy.deleteMany({ where: { clusterId } });
+  const { count } = await engine.store.transaction(async (database) => {
+    await assertSamePolicy(engine, database, { ...request, clusterId });
+    return database.replicationPolicy.deleteMany({ where: { clusterId } });
+  });
   if (count > 0) engine.logger.info({ clusterId }, 'Deleted the stored replication policy');
   requestPlanRefresh(engine, cluster);
   const effective = (await readPolicies(engine, [clusterId])).get(clusterId);

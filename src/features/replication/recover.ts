@@ -1,6 +1,7 @@
 /** Checks a request to recover an original against the cluster, and queues its run. */
 import assert from 'node:assert';
 import { z } from 'zod';
+import { assertUnchanged } from '../../domain/confirmation.ts';
 import { listCommands } from '../../domain/remedy-commands.ts';
 import { getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import { createSpaceLedger, readCopyHistory, toNewStep } from '../../guests/index.ts';
@@ -9,6 +10,7 @@ import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { getBuildKey } from '../../inventory/revocations.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import {
@@ -19,6 +21,7 @@ import {
   type Engine,
   type RunHandler,
 } from '../../jobs/index.ts';
+import { digest } from '../../lib/digest.ts';
 import { createToken } from '../../lib/token.ts';
 import { listPools } from '../../proxmox/endpoints/access.ts';
 import { isVmidUsable } from '../../proxmox/endpoints/vmids.ts';
@@ -81,7 +84,7 @@ export function createRecoveryRunHandler(
  */
 export async function recoverTemplate(
   engine: Engine & ReplicationRuntime,
-  { clusterId, trigger, dryRun, ...choice }: RecoveryRequest,
+  { clusterId, trigger, dryRun, expectedDigest, ...choice }: RecoveryRequest,
 ): Promise<RecoveryResult> {
   const options = { engine, cluster: getCluster(engine, clusterId) };
   const { step, hasNewVmid, ...plan } = await planRecovery(options, choice).catch((error: unknown) => {
@@ -90,8 +93,10 @@ export async function recoverTemplate(
       cause: error,
     });
   });
-  if (dryRun) return { plan };
-  const { name, vmid, node, pool = '', source } = plan;
+  const { name, vmid, node, pool = '', source, storages } = plan;
+  const effects = digest([getBuildKey(source), vmid, node, pool, storages]);
+  assertUnchanged({ expectedDigest }, effects, `The plan to recover ${name}`);
+  if (dryRun) return { plan, digest: effects };
   const token = createToken(engine.random);
   const run = await submitRun(engine, {
     kind: 'RECOVERY',
@@ -100,7 +105,7 @@ export async function recoverTemplate(
     request: { name, from: source.vmid, vmid: hasNewVmid ? undefined : vmid, node, pool },
     steps: [toNewStep({ ...step, token })],
   });
-  return { plan, run };
+  return { plan, run, digest: effects };
 }
 
 async function planRecovery(options: ScanOptions, choice: RecoveryChoice) {

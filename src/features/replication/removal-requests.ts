@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Template } from '../../../prisma/types.ts';
+import { assertUnchanged } from '../../domain/confirmation.ts';
 import { actsAsOriginal, getTemplateRole, whereRole } from '../../domain/template-role.ts';
 import {
   findConfirmationError,
@@ -22,6 +23,7 @@ import {
   type EngineCluster,
   type RunHandler,
 } from '../../jobs/index.ts';
+import { digest } from '../../lib/digest.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { createToken } from '../../lib/token.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
@@ -114,7 +116,16 @@ export async function removeReplicas(
         ...listRemaining(facts, selection, toVmids([...selected, ...unverified])),
         ...removable.flatMap((copy) => (lastCopies.has(copy.vmid) ? describeLastCopy(copy, clusterId) : [])),
       ];
-  const preview = { ...describeRemovals({ remove, keep: [...keep, ...unverified] }), remaining, warnings };
+  // A previewed replica whose removal is blocked by now is skipped, as it would be in the run.
+  const named = request.previewedVmids ? toVmids(confirmed) : removed;
+  const effects = digest([
+    templates
+      .filter(({ vmid }) => named.has(vmid))
+      .map(({ id, generation, state }) => [id, generation, keepsLastCopy || state]),
+    exclusion.names,
+  ]);
+  const removals = describeRemovals({ remove, keep: [...keep, ...unverified] });
+  const preview = { ...removals, remaining, warnings, digest: effects };
   if (dryRun) return preview;
   // A replica that is already gone still gets a step, which deletes its record.
   const kept = new Set([...toVmids(keep), ...lastCopies]);
@@ -130,6 +141,8 @@ export async function removeReplicas(
     steps: queued.map((replica) =>
       toNewStep(toRemoveStepSpec(replica, createToken(engine.random), { keepsLastCopy })),
     ),
+    // A repeated request returns its run without this check, although that run has changed the replicas.
+    onCreated: async () => assertUnchanged(request, effects, 'The selection of replicas'),
   });
   if (excludeSources) await excludeTemplates(engine, clusterId, exclusion.names);
   return { ...preview, run };

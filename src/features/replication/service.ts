@@ -32,7 +32,7 @@ export function createReplicator(
     readPolicies: (clusterIds) => readPolicies(engine, clusterIds),
     readSchedule: (clusterIds) => readSchedule(engine, clusterIds),
     setPolicy: (change) => setPolicy(engine, change),
-    resetPolicy: (clusterId) => resetPolicy(engine, clusterId),
+    resetPolicy: (clusterId, request) => resetPolicy(engine, clusterId, request),
     removeReplicas: (request) => removeReplicas(engine, request),
     adoptTemplate: (request) => adoptTemplate(engine, request),
     discardTemplateEdits: (request) => discardTemplateEdits(engine, request),

@@ -1,4 +1,5 @@
 import type { PendingRemoval } from '../../../prisma/types.ts';
+import type { Confirmed, Digested } from '../../domain/confirmation.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
@@ -26,7 +27,7 @@ export interface ReplicationRequest extends PlanRequest {
   idempotencyKey?: string;
 }
 
-export type DiscardEditsRequest = Pick<AdoptionRequest, 'clusterId' | 'vmid'> & {
+export type DiscardEditsRequest = Pick<AdoptionRequest, 'clusterId' | 'vmid' | 'expectedDigest'> & {
   trigger: RunTrigger;
   /** Throws if the caller may not start a run in a cluster. A link copy is repaired by its source cluster. */
   authorize?: (clusterId: string) => unknown;
@@ -71,7 +72,7 @@ export interface ReplicaRemoval extends Pick<PlannedRemoval, 'vmid' | 'name' | '
   removeAfter?: Date;
 }
 
-export interface ApprovalRequest {
+export interface ApprovalRequest extends Confirmed {
   readonly clusterId: string;
   /**
    * VMIDs of the templates whose removal to approve. Defaults to all templates awaiting approval in the
@@ -120,7 +121,7 @@ export interface ReplicaSelection {
   all?: boolean;
 }
 
-export interface RemovalRequest extends ReplicaSelection {
+export interface RemovalRequest extends ReplicaSelection, Confirmed {
   clusterId: string;
   /** Limits the selection to the replicas that a confirmed preview would remove. */
   previewedVmids?: readonly number[];
@@ -152,7 +153,7 @@ export interface RemainingGroup {
   commands: string[];
 }
 
-export interface RemovalResult {
+export interface RemovalResult extends Digested {
   remaining: RemainingGroup[];
   /** Consequences to show before the removal is confirmed. */
   warnings: string[];
@@ -162,7 +163,7 @@ export interface RemovalResult {
   keep: DeferredRemoval[];
 }
 
-export interface PolicyChange {
+export interface PolicyChange extends Confirmed {
   clusterId: string;
   /** An unvalidated policy in the format of the clusters file. Omitted settings revert to their defaults. */
   policy: unknown;
@@ -231,7 +232,7 @@ export interface Replicator {
    * Deletes the stored policy, so that the clusters file applies again. @throws {JobError}
    * `CLUSTER_NOT_FOUND`
    */
-  resetPolicy(clusterId: string): Promise<EffectivePolicy>;
+  resetPolicy(clusterId: string, request?: Confirmed): Promise<EffectivePolicy>;
   /** Queues the removal of replicas and reports any that cannot be removed yet. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
@@ -264,7 +265,7 @@ export interface Schedule {
 }
 
 /** An administrator's request to accept a template that Template Hub cannot verify by itself. */
-export interface AdoptionRequest {
+export interface AdoptionRequest extends Confirmed {
   clusterId: string;
   vmid: number;
   /** Makes the template an original. */
@@ -286,7 +287,7 @@ export interface RecoveryChoice {
   pool?: string;
 }
 
-export interface RecoveryRequest extends RecoveryChoice {
+export interface RecoveryRequest extends RecoveryChoice, Confirmed {
   clusterId: string;
   trigger: RunTrigger;
   dryRun?: boolean;
@@ -310,7 +311,7 @@ export interface RecoveryPlan extends RecoveryTarget {
   readonly warnings: readonly string[];
 }
 
-export interface RecoveryResult {
+export interface RecoveryResult extends Digested {
   readonly plan: RecoveryPlan;
   /** Undefined for a dry run. */
   readonly run?: RunRow;

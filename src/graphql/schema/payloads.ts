@@ -72,6 +72,7 @@ const codes = {
   SOURCE_NOT_FOUND: 'The original template does not exist.',
   SOURCE_NOT_USABLE: 'The source template is revoked, outdated or not verified.',
   SHUTTING_DOWN: 'The server is shutting down.',
+  STATE_CHANGED: 'What `expectedDigest` covers has changed. Show the current state, and confirm again.',
   STUDENT_NOT_FOUND: 'The class has no student with that number.',
   TEMPLATE_NOT_FOUND: 'The template does not exist.',
   TOKEN_NOT_FOUND: 'The token does not exist.',

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { z } from 'zod';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
@@ -218,3 +219,55 @@ test.each([
     expect([response.status, response.headers.get('retry-after')]).toEqual([status, retryAfter]);
   },
 );
+
+const promoteTo = (channel: string) =>
+  move(`promoteVersion(input: { family: "alpine", version: "1.1", channel: "${channel}" })`);
+const refusedName = { data: { promoteVersion: { userErrors: [{ code: 'INVALID_INPUT' }] } } };
+
+async function addOriginal(name: string): Promise<void> {
+  await hub.store.prisma.template.create({ data: { clusterId: 'cluster1', vmid: 7020, name, node: 'pve1' } });
+  await saveFamily();
+}
+
+test.each(['1.0', '2.0.0', 'beta', 'BETA'])(
+  'a channel cannot be named %s, like a version',
+  async (channel) => {
+    await addOriginal('alpine-beta');
+    expect(await promoteTo(channel)).toEqual(refusedName);
+  },
+);
+
+test('a later version does not take the name of a channel', async () => {
+  await saveFamily();
+  await promoteTo('stable');
+  await addOriginal('alpine-stable');
+  expect((await get('alpine/channels/stable?node=pve2')).text).toContain('7102');
+  expect(await promoteTo('stable')).toEqual({ data: { promoteVersion: { userErrors: [] } } });
+});
+
+test('a stored channel that is named like a version serves no other image, and can be removed', async () => {
+  await saveFamily();
+  await promoteTo('stable');
+  await hub.store.prisma.familyChannel.updateMany({ where: { name: 'stable' }, data: { name: '1.0' } });
+  await saveFamily();
+  const path = 'alpine/channels/1.0?cluster_id=cluster1';
+  expect(await get(path)).toMatchObject({ status: 409, text: expect.stringContaining('remove') });
+  const { data } = await hub.query('{ family(name: "alpine") { warnings } }');
+  expect(data).toEqual({ family: { warnings: [expect.stringContaining('remove-channel alpine 1.0')] } });
+  expect(await promoteTo('1.0')).toEqual(refusedName);
+  await move('removeChannel(input: { family: "alpine", channel: "1.0" })');
+  expect(await get(path)).toMatchObject({ status: 200, text: expect.stringContaining('7001') });
+});
+
+test('a family is saved only over the definition that the user saw', async () => {
+  const save = async (expectedDigest: string, graceDays: number) =>
+    (await hub.query(saveDocument, { input: { definition: { ...definition, graceDays }, expectedDigest } }))
+      .data;
+  const [saved, refused] = [[], [{ code: 'STATE_CHANGED' }]].map((userErrors) => ({
+    saveFamily: { userErrors },
+  }));
+  expect([await save('', 1), await save('', 2)]).toMatchObject([saved, refused]);
+  const { data } = await hub.query('{ family(name: "alpine") { digest } }');
+  const { digest } = z.object({ digest: z.string() }).parse(data?.['family']);
+  expect([await save(digest, 3), await save(digest, 4)]).toMatchObject([saved, refused]);
+});

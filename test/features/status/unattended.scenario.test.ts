@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../../src/app/main.ts';
 import { loadConfig } from '../../../src/config/loader.ts';
 import { familySchema } from '../../../src/features/families/index.ts';
-import { revokeVersion } from '../../../src/features/families/releases.ts';
+import { revokeVersion } from '../../../src/features/families/revocations.ts';
 import { acquireLease } from '../../../src/jobs/lease.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';

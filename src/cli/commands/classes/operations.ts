@@ -3,7 +3,7 @@ import { mutate, type ApiClient } from '../../api/client.ts';
 import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
-import { confirmByName, type Confirmation } from '../../confirmation.ts';
+import { canPrompt, confirmByName, type Confirmation } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { UsageError } from '../../errors.ts';
 import { createNote } from '../../output/text.ts';
@@ -44,6 +44,7 @@ const classRunFields = graphql(
       plan {
         ...ClassPlanFields
       }
+      digest
       run {
         ...RunFields
       }
@@ -61,6 +62,11 @@ const removeDocument = graphql(mutation('removeStudents', '...ClassRunFields'), 
 
 type OperationPayload = ResultOf<typeof classRunFields>;
 
+interface ConfirmedFlags {
+  readonly confirm?: string;
+  readonly expectedDigest?: string | null;
+}
+
 interface ClassOperation {
   /** Whether the user sees the plan's base and warnings before being asked to confirm. */
   readonly previewsFirst?: boolean;
@@ -69,7 +75,7 @@ interface ClassOperation {
   readonly send: (
     api: ApiClient,
     classId: number,
-    flags: { confirm?: string; dryRun: boolean },
+    flags: ConfirmedFlags & { dryRun: boolean },
   ) => Promise<OperationPayload>;
   /** Describes the consequences that the user must confirm, and the names that confirm them. */
   readonly describe?: (classView: ClassView) => Omit<Confirmation, 'options'>;
@@ -168,9 +174,8 @@ async function runOperation(
   context: CliContext,
 ): Promise<void> {
   await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, id) => {
-    const confirm = await confirmOperation(api, id, operation, { options, context });
-    const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
-    const payload = await operation.send(api, id, flags);
+    const confirmed = await confirmOperation(api, id, operation, { options, context });
+    const payload = await operation.send(api, id, { ...confirmed, dryRun: options.dryRun ?? false });
     await printOutcome(api, payload, { options, context });
   });
 }
@@ -180,22 +185,24 @@ interface Invocation {
   readonly context: CliContext;
 }
 
-/** Asks the user to confirm an operation. Returns the class name for the `confirm` input. */
+/** Asks the user to confirm an operation. Returns the inputs that say what was confirmed. */
 async function confirmOperation(
   api: ApiClient,
   id: number,
   operation: ClassOperation,
   { options, context }: Invocation,
-): Promise<string | undefined> {
-  if (operation.describe === undefined || options.dryRun) return undefined;
-  const classView = await findClass(api, id);
-  if (operation.previewsFirst && !options.yes && !options.json) {
-    const { plan } = await operation.send(api, id, { dryRun: true });
-    if (plan) writeBlocks(context, describePlannedBases(plan));
-    for (const warning of plan?.warnings ?? []) writeBlocks(context, [createNote('warning:', warning)]);
+): Promise<ConfirmedFlags> {
+  if (operation.describe === undefined || options.dryRun) return {};
+  const showsPlan = operation.previewsFirst && !options.json;
+  const isPreviewed = !options.yes && (showsPlan || canPrompt(options, context));
+  const { plan, digest } = isPreviewed ? await operation.send(api, id, { dryRun: true }) : {};
+  if (plan && showsPlan) {
+    writeBlocks(context, describePlannedBases(plan));
+    for (const warning of plan.warnings) writeBlocks(context, [createNote('warning:', warning)]);
   }
+  const classView = await findClass(api, id);
   await confirmByName({ options, ...operation.describe(classView) }, context);
-  return classView.name;
+  return { confirm: classView.name, expectedDigest: digest };
 }
 
 function describePublication({ name }: ClassView) {

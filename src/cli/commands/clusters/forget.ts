@@ -13,7 +13,7 @@ interface ForgetOptions extends ApiOptions {
   readonly yes?: boolean;
 }
 
-const forgetDocument = graphql(mutation('forgetCluster', 'records { kind name vmid node }'));
+const forgetDocument = graphql(mutation('forgetCluster', 'records { kind name vmid node } digest'));
 
 export function registerForget(group: Command, context: CliContext): void {
   const command = group
@@ -34,7 +34,7 @@ async function forget(cluster: string, options: ForgetOptions, context: CliConte
     const rows = preview.records.map(({ kind, vmid, name, node }) => [kind.toLowerCase(), vmid, name, node]);
     if (!options.json) writeBlocks(context, [createTable(['record', 'vmid', 'name', 'node'], rows)]);
     await confirmByName({ options, action: `delete ${describe(rows.length)}`, names: [cluster] }, context);
-    return mutate(api, forgetDocument, { cluster, confirm: cluster });
+    return mutate(api, forgetDocument, { cluster, confirm: cluster, expectedDigest: preview.digest });
   });
   if (options.json) writeJson(context.stdout, records);
   else writeBlocks(context, [`Deleted ${describe(records.length)}. Nothing was changed in Proxmox.`]);

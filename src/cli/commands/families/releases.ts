@@ -5,7 +5,6 @@ import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts
 import { graphql, mutation, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
-import { CommandFailed } from '../../errors.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { addWatchOptions, type WatchOptions } from '../replication/run-watcher.ts';
@@ -34,8 +33,8 @@ export function registerReleaseCommands(group: Command, context: CliContext): vo
     const input = { family, version, channel, force, reason, dryRun };
     return moveChannel(
       async (api) => {
-        await confirmNewChannel(api, input, options, context);
-        return mutate(api, promoteDocument, input);
+        const expectedDigest = await confirmNewChannel(api, input, options, context);
+        return mutate(api, promoteDocument, { ...input, expectedDigest });
       },
       options,
       context,
@@ -108,71 +107,81 @@ function addWaitOptions(command: Command): Command {
   return addMoveOptions(addWatchOptions(command));
 }
 
-const promoteDocument = graphql(mutation('promoteVersion', 'moved { family channel fromVersion toVersion }'));
-const rollbackDocument = graphql(
-  mutation('rollbackChannel', 'moved { family channel fromVersion toVersion }'),
+const promoteDocument = graphql(
+  mutation('promoteVersion', 'moved { family channel fromVersion toVersion } warnings'),
 );
+const rollbackDocument = graphql(
+  mutation('rollbackChannel', 'moved { family channel fromVersion toVersion } warnings digest'),
+);
+
+const familyDocument = graphql('query ($name: String!) { family(name: $name) { digest channels { name } } }');
 
 /**
  * Requires confirmation to create a channel, because a mistyped channel would exempt its version from
  * retention. The conventional name `stable` cannot be a typing error.
+ *
+ * @returns The digest of the family for which the user has confirmed.
  */
 async function confirmNewChannel(
   api: ApiClient,
   input: InputOf<typeof promoteDocument>,
   options: MoveOptions,
   context: CliContext,
-): Promise<void> {
-  const { family, channel } = input;
-  if (options.yes || options.dryRun || channel === 'stable') return;
-  const { moved } = await mutate(api, promoteDocument, { ...input, dryRun: true });
-  if (moved?.fromVersion !== null) return;
+): Promise<string | undefined> {
+  const { family: name, channel } = input;
+  if (options.yes || options.dryRun || channel === 'stable') return undefined;
+  await mutate(api, promoteDocument, { ...input, dryRun: true });
+  const { family } = await api.request(familyDocument, { name });
+  if (family?.channels.some((item) => item.name === channel)) return undefined;
   await confirmByName(
-    { options, action: `create the new channel ${family}@${channel}`, names: [channel] },
+    { options, action: `create the new channel ${name}@${channel}`, names: [channel] },
     context,
   );
+  return family?.digest;
 }
 
-/** Asks the server what revoking the version of `latest` would do, and describes the effect on the name to clone. */
-async function previewRollback(api: ApiClient, family: string) {
-  const target = { family, channel: latestChannel };
-  const { moved } = await mutate(api, rollbackDocument, { ...target, dryRun: true });
-  const { alias } = await fetchChannel(api, target);
-  const subject = alias ? `The name ${alias}` : `${family}@${latestChannel}`;
-  return { moved, effect: `${subject} returns to version ${moved?.toVersion}.` };
-}
-
-/** Revokes the version that the user saw, because `latest` may move while the prompt waits. */
 async function rollbackLatest(api: ApiClient, family: string, options: MoveOptions, context: CliContext) {
-  const { moved, effect } = await previewRollback(api, family);
+  const input = { family, channel: latestChannel, reason: options.reason };
+  const { moved, digest: expectedDigest } = await mutate(api, rollbackDocument, { ...input, dryRun: true });
   const version = moved?.fromVersion ?? '';
-  const input = { family, version, reason: options.reason?.trim() || `Rolled back to ${moved?.toVersion}` };
-  const { revocation } = await mutate(api, revokeDocument, { ...input, dryRun: true });
+  const preview = await mutate(api, revokeDocument, {
+    family,
+    version,
+    reason: 'Rolled back',
+    expectedDigest,
+    dryRun: true,
+  });
   if (!options.json)
     writeBlocks(context, [
       `Rolling back revokes version ${version}.`,
-      effect,
-      ...describeDependents(family, revocation),
+      ...(await describeEffectOnLatest(api, family, preview)),
+      ...describeDependents(family, preview.revocation),
     ]);
-  if (options.dryRun) return { moved };
-  await confirmByName({ options, action: `revoke version ${version}`, names: [family] }, context);
-  await mutate(api, revokeDocument, input);
-  return { moved };
+  if (!options.dryRun) {
+    await confirmByName({ options, action: `revoke version ${version}`, names: [family] }, context);
+    await mutate(api, rollbackDocument, { ...input, expectedDigest });
+  }
+  // The preview has shown the warnings.
+  return { moved, warnings: [] };
+}
+
+function describeWarnings(warnings: readonly string[]): Block[] {
+  return warnings.map((warning) => createNote(styled('yellow', '!'), warning));
 }
 
 async function moveChannel(
-  send: (api: ApiClient) => Promise<Pick<ResultOf<typeof promoteDocument>['payload'], 'moved'>>,
+  send: (api: ApiClient) => Promise<Pick<ResultOf<typeof promoteDocument>['payload'], 'moved' | 'warnings'>>,
   options: MoveOptions,
   context: CliContext,
 ): Promise<void> {
   const { json, dryRun } = options;
   const runsJobs = options.wait && !dryRun;
   await withApi(options, { ...context, runsJobs, needsClusters: true }, async (api) => {
-    const { moved } = await send(api);
+    const { moved, warnings } = await send(api);
     const { family = '', channel = '', fromVersion, toVersion } = moved ?? {};
     const before = fromVersion && fromVersion !== toVersion ? ` (was ${fromVersion})` : '';
     const result = `${family}@${channel} ${dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`;
-    if (!json) writeBlocks(context, [result]);
+    if (!json) writeBlocks(context, [result, ...describeWarnings(warnings)]);
     if (runsJobs) await waitForChannel(api, { family, channel }, { options, context });
     if (json) {
       writeJson(context.stdout, moved);
@@ -186,7 +195,12 @@ async function moveChannel(
   });
 }
 
-const revokeDocument = graphql(mutation('revokeVersion', 'revocation { version from channels classIds }'));
+const revokeDocument = graphql(
+  mutation(
+    'revokeVersion',
+    'revocation { version from channels classIds } effect: revocation { movesLatest latestVersion } warnings digest',
+  ),
+);
 
 async function revokeVersion(
   { family, version }: { family: string; version: string },
@@ -196,9 +210,9 @@ async function revokeVersion(
   const input = { family, version, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
   const { revocation } = await withApi(options, { ...context, needsClusters: true }, async (api) => {
     // An invalid request must fail before any effect is announced.
-    await mutate(api, revokeDocument, { ...input, dryRun: true });
-    if (!options.json) writeBlocks(context, await describeEffectOnLatest(api, family, version));
-    return mutate(api, revokeDocument, input);
+    const preview = await mutate(api, revokeDocument, { ...input, dryRun: true });
+    if (!options.json) writeBlocks(context, await describeEffectOnLatest(api, family, preview));
+    return mutate(api, revokeDocument, { ...input, expectedDigest: preview.digest });
   });
   if (options.json) {
     writeJson(context.stdout, revocation);
@@ -210,20 +224,18 @@ async function revokeVersion(
   ]);
 }
 
-async function describeEffectOnLatest(api: ApiClient, family: string, version: string): Promise<Block[]> {
-  const latest = await fetchChannel(api, { family, channel: latestChannel });
-  try {
-    return latest.version === version ? [(await previewRollback(api, family)).effect] : [];
-  } catch (error) {
-    if (!(error instanceof CommandFailed && error.code === 'NOTHING_TO_ROLL_BACK')) throw error;
-    const name = latest.alias ?? `${family}@${latestChannel}`;
-    return [
-      createNote(
-        styled('yellow', '!'),
-        `No earlier version is ready, so tools that clone ${name} will fail.`,
-      ),
-    ];
-  }
+async function describeEffectOnLatest(
+  api: ApiClient,
+  family: string,
+  { effect, warnings }: ResultOf<typeof revokeDocument>['payload'],
+): Promise<Block[]> {
+  if (!effect?.movesLatest) return [];
+  const { alias } = await fetchChannel(api, { family, channel: latestChannel });
+  const name = alias ?? `${family}@${latestChannel}`;
+  if (effect.latestVersion === null)
+    return describeWarnings([`No earlier version is ready, so tools that clone ${name} will fail.`]);
+  const subject = alias ? `The name ${alias}` : name;
+  return [`${subject} returns to version ${effect.latestVersion}.`, ...describeWarnings(warnings)];
 }
 
 function describeDependents(

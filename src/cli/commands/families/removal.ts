@@ -25,7 +25,7 @@ export function registerRemoveCommand(group: Command, context: CliContext): void
 }
 
 const removeDocument = graphql(mutation('deleteFamily', 'name'));
-const buildsDocument = graphql('query ($name: String!) { family(name: $name) { builds { state } } }');
+const buildsDocument = graphql('query ($name: String!) { family(name: $name) { digest builds { state } } }');
 
 async function removeFamily(api: ApiClient, name: string, options: RemoveOptions, context: CliContext) {
   await mutate(api, removeDocument, { name, dryRun: true });
@@ -37,7 +37,7 @@ async function removeFamily(api: ApiClient, name: string, options: RemoveOptions
     (options.deleteTemplates ?? (await offer('Also delete the templates that it built?', options, context)));
   const action = `remove family ${name} and ${deleteTemplates ? 'delete the templates that it built' : 'keep its templates'}`;
   await confirmByName({ options, action, names: [name] }, context);
-  await mutate(api, removeDocument, { name, deleteTemplates });
+  await mutate(api, removeDocument, { name, deleteTemplates, expectedDigest: family?.digest });
   if (options.json) {
     writeJson(context.stdout, { name });
     return;

@@ -118,7 +118,7 @@ export function registerRemove(group: Command, context: CliContext): void {
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } remaining { code clusterId guests { vmid name node } reason commands } warnings',
+    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } remaining { code clusterId guests { vmid name node } reason commands } warnings digest',
   ),
   [runFields, removalFields, deferredRemovalFields],
 );
@@ -136,7 +136,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     });
     const sources = source && (await resolveSources(api, clusterId, source));
     const selection = { vmids: vmids.length > 0 ? vmids : undefined, ...sources, excluded, storage, all };
-    const { remove, keep, remaining, warnings } = await mutate(api, removeDocument, {
+    const { remove, keep, remaining, warnings, digest } = await mutate(api, removeDocument, {
       clusterId,
       ...selection,
       excludeSources,
@@ -163,12 +163,12 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     }
     const removal = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     const action = stopsCopying(options) ? `stop copying ${source?.join(', ')} and ${removal}` : removal;
-    // The selection is sent again, because as `vmids` the confirmed replicas would go even if they became last copies.
-    const confirmed = remove.map(({ vmid }) => vmid);
     await confirmByName({ options, action, names: [clusterId] }, context);
     const { run } = await mutate(api, removeDocument, {
       clusterId,
-      ...(selection.vmids ? { vmids: confirmed } : { ...selection, previewedVmids: confirmed }),
+      ...selection,
+      previewedVmids: remove.map(({ vmid }) => vmid),
+      expectedDigest: digest,
       excludeSources,
       confirm: clusterId,
     });

@@ -94,7 +94,7 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
   // A finished run makes the preview obsolete. An unanswered request must keep its idempotency key, however.
   const preview = useRef<{ afterRun?: string; isSent?: boolean }>({}).current;
   if (!preview.isSent) preview.afterRun = classView.runs.find(({ outcome }) => outcome !== null)?.id;
-  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
+  const submit = async ({ dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest) => {
     if (kind === 'add' && !options.students.trim()) return { ...succeeded, plan: null };
     const input = {
       classId: classView.databaseId,
@@ -102,6 +102,7 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
       // The dialog itself is the confirmation. `nameToConfirm` decides when the name must also be typed.
       confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
       idempotencyKey,
+      expectedDigest,
     };
     preview.isSent = !dryRun;
     const payload = await request(action, input, options);
@@ -110,7 +111,7 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
     if (hasFailed(payload)) void refetch();
     // The warning about the login is added once, when the VMs are created that need the password.
     const first = { warnings: isUndeployed(classView) ? payload.plan?.warnings : [] };
-    return { ...combineOutcomes(payload, first), plan: payload.plan };
+    return { ...combineOutcomes(payload, first), plan: payload.plan, digest: payload.digest };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
     <CheckField
@@ -171,6 +172,7 @@ interface ClassRequest {
   readonly dryRun: boolean;
   readonly idempotencyKey: string | null;
   readonly confirm?: string;
+  readonly expectedDigest?: string | null;
 }
 
 function request(

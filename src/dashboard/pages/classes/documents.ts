@@ -149,6 +149,7 @@ export type ClassPlan = FragmentOf<typeof classPlanFields>;
 const classRunFields = graphql(
   `
     fragment ClassRunFields on ClassRunPayload {
+      digest
       plan {
         ...ClassPlan
       }
@@ -243,6 +244,7 @@ export const registerDocument = graphql(
   `
     mutation RegisterBase($input: RegisterClassTemplateInput!) {
       payload: registerClassTemplate(input: $input) {
+        digest
         registration {
           vmid
           name

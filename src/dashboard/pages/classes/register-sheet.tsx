@@ -25,7 +25,7 @@ export function RegisterBaseSheet({ classView, onClose }: { classView: ClassView
     replicate: true,
   });
   const bind = bindForm(form, setForm, fieldTexts);
-  const submit = async ({ dryRun }: ActionRequest) => {
+  const submit = async ({ dryRun, expectedDigest }: ActionRequest) => {
     if (!form.vmid.trim()) return { ...succeeded, plan: null };
     const payload = await mutate(registerDocument, {
       classId: classView.databaseId,
@@ -33,6 +33,7 @@ export function RegisterBaseSheet({ classView, onClose }: { classView: ClassView
       sourceVmid: form.sourceVmid.trim() ? parseInteger(form.sourceVmid) : undefined,
       replicate: form.replicate,
       dryRun,
+      expectedDigest,
     });
     return { ...payload, plan: payload };
   };

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { FormSheet } from '../../actions/sheets.tsx';
+import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
 import { mutate } from '../../live/client.ts';
@@ -7,57 +7,73 @@ import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 
-const removalsDocument = graphql(`
-  query PendingRemovals($clusterId: String!) {
-    pendingRemovals(clusterId: $clusterId) {
-      vmid
-      name
-      node
-      cause
-      needsApproval
-      reason
-    }
+const removalFields = graphql(`
+  fragment PendingRemovalRow on PendingRemoval {
+    vmid
+    name
+    node
+    cause
+    needsApproval
+    reason
   }
 `);
 
-const approveDocument = graphql(mutation('approveRemovals', '__typename'));
+const removalsDocument = graphql(
+  `
+    query PendingRemovals($clusterId: String!) {
+      pendingRemovals(clusterId: $clusterId) {
+        ...PendingRemovalRow
+      }
+    }
+  `,
+  [removalFields],
+);
+
+const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalRow } digest'), [
+  removalFields,
+]);
 
 type Removals = ResultOf<typeof removalsDocument>['pendingRemovals'];
 
 /** Lists a cluster's pending removals and lets an administrator approve them. */
 export function PendingRemovals({ clusterId }: { clusterId: string }) {
   const { data, refetch } = useQuery(removalsDocument, { clusterId }, { kinds: ['clusters', 'runs'] });
-  // The dialog keeps its own list, so that a live update cannot add removals to the approval.
-  const [reviewed, setReviewed] = useState<Removals>();
+  const [isReviewing, setReviewing] = useState(false);
   const removals = data?.pendingRemovals ?? [];
   if (removals.length === 0) return null;
-  const waiting = removals.filter(({ needsApproval }) => needsApproval);
-  const approve = async (vmids: number[]) => {
-    const payload = await mutate(approveDocument, { clusterId, vmids, confirm: clusterId });
-    await refetch();
-    return payload;
+  const approve = async ({ dryRun, expectedDigest }: ActionRequest, reviewed?: Removals) => {
+    const vmids = reviewed?.map(({ vmid }) => vmid);
+    const payload = await mutate(approveDocument, {
+      clusterId,
+      vmids,
+      confirm: clusterId,
+      dryRun,
+      expectedDigest,
+    });
+    if (!dryRun) await refetch();
+    return { ...payload, plan: payload.removals };
   };
   return (
     <Card title="Pending removals">
-      {canActAs('ADMIN') && waiting.length > 0 && (
+      {canActAs('ADMIN') && removals.some(({ needsApproval }) => needsApproval) && (
         <div class="actions above">
-          <button type="button" onClick={() => setReviewed(waiting)}>
+          <button type="button" onClick={() => setReviewing(true)}>
             Approve removals
           </button>
         </div>
       )}
       <RemovalTable removals={removals} />
-      {reviewed && (
-        <FormSheet
+      {isReviewing && (
+        <ActionSheet<Removals>
           title="Approve removals"
           start="Approve deletion"
           success="Removals approved."
           warning="Later replication runs will permanently delete these templates."
-          action={() => approve(reviewed.map(({ vmid }) => vmid))}
-          onClose={() => setReviewed(undefined)}
-        >
-          <RemovalTable removals={reviewed} />
-        </FormSheet>
+          submit={approve}
+          hasWork={(reviewed) => reviewed.length > 0}
+          describe={(reviewed) => <RemovalTable removals={reviewed} />}
+          onClose={() => setReviewing(false)}
+        />
       )}
     </Card>
   );

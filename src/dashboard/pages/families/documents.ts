@@ -140,6 +140,7 @@ export const familyDocument = graphql(
     query Family($name: String!) {
       family(name: $name) {
         name
+        digest
         warnings
         definition {
           ...Definition
@@ -288,8 +289,12 @@ export const resolveDocument = graphql(`
 `);
 
 export const promoteDocument = graphql(mutation('promoteVersion', '__typename'));
-export const rollbackDocument = graphql(mutation('rollbackChannel', 'moved { fromVersion toVersion }'));
-export const revokeDocument = graphql(mutation('revokeVersion', '__typename'));
+export const rollbackDocument = graphql(
+  mutation('rollbackChannel', 'moved { fromVersion toVersion } digest'),
+);
+export const revokeDocument = graphql(
+  mutation('revokeVersion', 'revocation { channels movesLatest latestVersion } digest'),
+);
 export const unrevokeDocument = graphql(mutation('unrevokeVersion', '__typename'));
 export const removeChannelDocument = graphql(mutation('removeChannel', '__typename'));
 export const saveDocument = graphql(

@@ -29,6 +29,8 @@ export function canEditFamilies(): boolean {
 interface FamilyEditorProps {
   /** The definition to edit. Omitted for a new family. */
   readonly stored?: Definition;
+  /** The digest of the family to edit. For a new family it is empty, so that saving replaces none. */
+  readonly digest?: string;
   /** Where the templates of a new family come from. */
   readonly origin?: RulesForm['origin'];
   /** Names that a new family must not use, because saving would replace that family. */
@@ -37,7 +39,7 @@ interface FamilyEditorProps {
 }
 
 /** Renders the form for a family's rules, with a preview of the matching templates or of the cloud image. */
-export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: FamilyEditorProps) {
+export function FamilyEditor({ stored, digest = '', origin, takenNames = [], onSaved }: FamilyEditorProps) {
   const onlyCluster = useOnlyCluster() ?? '';
   const blank = { ...withOrigin(toRulesForm(), origin ?? 'templates'), 'source.cluster': onlyCluster };
   const draft = useDraft(
@@ -51,7 +53,7 @@ export function FamilyEditor({ stored, origin, takenNames = [], onSaved }: Famil
       const message = `A family named ${name} already exists. Choose another name or edit that family.`;
       return { ...fail(message, 'name'), plan: null };
     }
-    const payload = await mutate(saveDocument, { definition, dryRun });
+    const payload = await mutate(saveDocument, { definition, dryRun, expectedDigest: digest });
     return { ...payload, plan: payload.members };
   };
   const isBuilt = form.origin === 'image';

@@ -5,7 +5,7 @@ import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { mutate } from '../../live/client.ts';
-import { combineOutcomes, hasFailed, succeeded, toWarnings, type Outcome } from '../../live/outcome.ts';
+import { combineOutcomes, hasFailed, isStale, toWarnings, type Outcome } from '../../live/outcome.ts';
 import {
   promoteDocument,
   removeChannelDocument,
@@ -15,6 +15,7 @@ import {
   type Family,
   type FamilyForm,
 } from './documents.ts';
+import { previewRetreat, type ChannelRollback } from './retreat-preview.ts';
 
 /** An action on a family. `subject` is the name of the affected channel or version. */
 export interface FamilyAction {
@@ -90,24 +91,24 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   });
   const bind = bindForm(form, setForm, fieldTexts);
   const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const { rollsBackLatest, revoked, pinned, target, fallback, moves, preview, latestName } = useRollbacks(
-    family,
-    { kind, subject },
-  );
+  const rollsBackLatest = kind === 'rollback' && subject === 'latest';
+  const isPreviewed = kind === 'rollback' || kind === 'revoke';
+  const preview = usePreview(isPreviewed ? { family: family.name, kind, subject } : undefined, {
+    load: previewRetreat,
+    delay: 0,
+  });
+  const { target, revoked, pinned = [], moves = [], fallback } = preview.plan ?? {};
   const removed = family.channels.filter(({ name }) => kind === 'removeChannel' && name === subject);
   const channel = form.channel.trim();
   const createsChannel =
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
   const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
-  const submit = async () => {
+  const submit = async ({ expectedDigest }: { expectedDigest?: string }) => {
     const reason = form.reason.trim() || (rollsBackLatest ? `Rolled back to ${target}` : '');
     const baseInput = { family: family.name, reason };
-    // `latest` may have moved, so the version that the dialog names is revoked.
-    const outcome = await request(
-      revoked ? { kind: 'revoke', subject: revoked } : { kind, subject },
-      form,
-      baseInput,
-    );
+    const confirmed = { ...baseInput, expectedDigest: isPreviewed ? preview.digest : expectedDigest };
+    const outcome = await request({ kind, subject }, form, confirmed);
+    if (isStale(outcome)) preview.reload();
     if (hasFailed(outcome) || !form.rollBack) return outcome;
     return combineOutcomes(outcome, ...(await rollBackRevoked(moves, form, baseInput)));
   };
@@ -115,14 +116,15 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
     <FormSheet
       title={titles[kind](subject)}
       start={target ? `Roll back to ${target}` : start}
-      isIncomplete={kind === 'rollback' && !target}
+      isIncomplete={isPreviewed && (preview.isLoading || !preview.plan)}
+      digest={family.digest}
       success={successMessages[kind](subject)}
       warning={
         pinned.length > 0
           ? `These channels point to this version: ${pinned.join(', ')}.`
           : describeLostAliases(removed) || undefined
       }
-      isDestructive={Boolean(revoked) || kind === 'removeChannel'}
+      isDestructive={kind === 'revoke' || rollsBackLatest || kind === 'removeChannel'}
       action={submit}
       onClose={onClose}
     >
@@ -133,10 +135,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {rollsBackLatest && target && (
         <p>{`Rolling back revokes version ${revoked}. Only an administrator can undo this.`}</p>
       )}
-      {fallback?.version && <p class="notice">{`${latestName} returns to version ${fallback.version}.`}</p>}
-      {kind === 'revoke' && fallback && !fallback.version && (
-        <p class="notice warn">{`${latestName} has no earlier version to return to, so tools that clone it will fail.`}</p>
-      )}
+      {fallback !== undefined && <LatestFallback family={family} version={fallback} />}
       {kind === 'promote' && (
         <TextField
           {...bind('channel')}
@@ -160,6 +159,17 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   );
 }
 
+/** Says where `latest` goes when its version is revoked. `version` is null if it has none left. */
+function LatestFallback({ family, version }: { family: Family; version: string | null }) {
+  const alias = family.channels.find(({ name }) => name === 'latest')?.alias;
+  const name = alias ? `The name ${alias}` : `${family.name}@latest`;
+  return version === null ? (
+    <p class="notice warn">{`${name} has no earlier version to return to, so tools that clone it will fail.`}</p>
+  ) : (
+    <p class="notice">{`${name} returns to version ${version}.`}</p>
+  );
+}
+
 /** Says what the rollback of the channel `subject` does to each alias of the version that it leaves. */
 function RollbackAliases({
   channels,
@@ -180,51 +190,18 @@ function RollbackAliases({
     );
 }
 
-/** Previews which version an action revokes, and where the channels that it affects return to. */
-function useRollbacks(family: Family, { kind, subject }: FamilyAction) {
-  const latest = family.channels.find(({ name }) => name === 'latest');
-  const rollsBackLatest = kind === 'rollback' && subject === 'latest';
-  const listChannels = (version: string | null | undefined | false) =>
-    family.channels.flatMap((channel) => (version && channel.version === version ? channel.name : []));
-  const all = family.channels.map(({ name }) => name);
-  const channels = rollsBackLatest ? all : kind === 'revoke' ? listChannels(subject) : [subject];
-  // `shown` reloads the preview if `latest` moves while the dialog is open.
-  const input = { family: family.name, channels, shown: latest?.version };
-  const rollback = usePreview(kind === 'rollback' || kind === 'revoke' ? input : undefined, {
-    load: previewRollbacks,
-    delay: 0,
-  });
-  const findTarget = (name: string) => rollback.plan?.find((move) => move.channel === name);
-  // The page can lag behind the server, so the version to revoke comes from the same answer as the target.
-  const revoked = rollsBackLatest ? findTarget('latest')?.from : kind === 'revoke' && subject;
-  const pinned = listChannels(revoked).filter((name) => name !== 'latest');
-  const target = kind === 'rollback' ? findTarget(subject)?.version : undefined;
-  const fallback = findTarget('latest');
-  // `latest` leaves a revoked version by itself.
-  const others = pinned.flatMap((name) => findTarget(name) ?? []);
-  const moves = others.filter(({ version }) => version);
-  const shown = [...(kind === 'rollback' ? [findTarget(subject)] : []), ...others].flatMap(
-    (move) => move?.outcome ?? [],
-  );
-  const latestName = latest?.alias ? `The name ${latest.alias}` : `${family.name}@latest`;
-  const preview = { ...rollback, ...combineOutcomes(rollback, ...shown) };
-  return { rollsBackLatest, revoked, pinned, target, fallback, moves, preview, latestName };
-}
-
 interface BaseInput {
   readonly family: string;
   readonly reason: string;
+  readonly expectedDigest?: string | null;
 }
 
 /** Moves channels off a revoked version. The revocation stands even if a channel cannot move. */
-async function rollBackRevoked(
-  moves: readonly { channel: string }[],
-  form: FamilyForm,
-  baseInput: BaseInput,
-) {
+async function rollBackRevoked(moves: readonly ChannelRollback[], form: FamilyForm, baseInput: BaseInput) {
   const outcomes: Outcome[] = [];
-  for (const { channel } of moves) {
-    const outcome = await attempt(() => request({ kind: 'rollback', subject: channel }, form, baseInput));
+  for (const { channel, digest } of moves) {
+    const input = { ...baseInput, expectedDigest: digest };
+    const outcome = await attempt(() => request({ kind: 'rollback', subject: channel }, form, input));
     outcomes.push(toWarnings(outcome, `The channel ${channel} may still point to the revoked version.`));
   }
   return outcomes;
@@ -236,19 +213,9 @@ function request(
   baseInput: BaseInput,
 ): Promise<Outcome> {
   if (kind === 'revoke') return mutate(revokeDocument, { ...baseInput, version: subject });
-  if (kind === 'unrevoke') return mutate(unrevokeDocument, { family: baseInput.family, version: subject });
+  const { family, expectedDigest } = baseInput;
+  if (kind === 'unrevoke') return mutate(unrevokeDocument, { family, version: subject, expectedDigest });
   if (kind === 'removeChannel') return mutate(removeChannelDocument, { ...baseInput, channel: subject });
   if (kind === 'rollback') return mutate(rollbackDocument, { ...baseInput, channel: subject });
   return mutate(promoteDocument, { ...baseInput, version: subject, channel: channel.trim(), force });
-}
-
-/** Returns the version that each channel would return to, or the errors that say why it has none. */
-async function previewRollbacks({ family, channels }: { family: string; channels: readonly string[] }) {
-  const plan = await Promise.all(
-    channels.map(async (channel) => {
-      const outcome = await mutate(rollbackDocument, { family, channel, dryRun: true });
-      return { channel, from: outcome.moved?.fromVersion, version: outcome.moved?.toVersion, outcome };
-    }),
-  );
-  return { ...succeeded, plan };
 }

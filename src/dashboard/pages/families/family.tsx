@@ -69,7 +69,11 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
     return (
       <>
         <PageHeader title="Edit family" breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
-        <FamilyEditor stored={definition} onSaved={() => refetch().then(() => change({ view: undefined }))} />
+        <FamilyEditor
+          stored={definition}
+          digest={family.digest}
+          onSaved={() => refetch().then(() => change({ view: undefined }))}
+        />
       </>
     );
   const actions = canEdit && (
@@ -118,12 +122,12 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
   );
 }
 
-function DeleteFamily({ family: { name, channels, builds } }: { family: Family }) {
+function DeleteFamily({ family: { name, digest, channels, builds } }: { family: Family }) {
   const { route } = useLocation();
   const [deleteTemplates, setDeleteTemplates] = useState(false);
   const [isOpen, setOpen] = useState(false);
-  const remove = async () => {
-    const outcome = await mutate(deleteFamilyDocument, { name, deleteTemplates });
+  const remove = async ({ expectedDigest }: { expectedDigest?: string }) => {
+    const outcome = await mutate(deleteFamilyDocument, { name, deleteTemplates, expectedDigest });
     if (!hasFailed(outcome)) route(withBasePath('/families'));
     return outcome;
   };
@@ -138,6 +142,7 @@ function DeleteFamily({ family: { name, channels, builds } }: { family: Family }
           warning={`The channels, history and revocations of ${name} will be deleted, and tools that ask for its channels will get no template. ${describeLostAliases(channels)}`}
           success={`Family ${name} deleted.`}
           start="Delete family"
+          digest={digest}
           action={remove}
           onClose={() => setOpen(false)}
         >

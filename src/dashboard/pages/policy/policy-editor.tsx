@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { placementLabels } from '../../../domain/state-names.ts';
-import { ActionButton, type Action } from '../../actions/action.tsx';
+import { ActionButton } from '../../actions/action.tsx';
 import { PreviewFeedback } from '../../actions/feedback.tsx';
 import { FormErrors, InvalidFields } from '../../actions/form-errors.tsx';
 import { DraftNotices } from '../../actions/page-form.tsx';
@@ -73,8 +73,10 @@ export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEdito
     draft.discard();
     return outcome;
   };
-  const save = () => mutate(setPolicyDocument, { clusterId, policy: input }).then(finish);
-  const reset = () => mutate(resetPolicyDocument, { clusterId }).then(finish);
+  const save = () =>
+    mutate(setPolicyDocument, { clusterId, policy: input, expectedDigest: policy.digest }).then(finish);
+  const reset = (expectedDigest?: string) =>
+    mutate(resetPolicyDocument, { clusterId, expectedDigest }).then(finish);
   return (
     <div class="beside">
       <FormErrors outcome={preview}>
@@ -116,18 +118,25 @@ export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEdito
           </aside>
         )}
       </FormErrors>
-      {isResetting && <ResetSheet action={reset} onClose={() => setResetting(false)} />}
+      {isResetting && <ResetSheet digest={policy.digest} reset={reset} onClose={() => setResetting(false)} />}
     </div>
   );
 }
 
-function ResetSheet({ action, onClose }: { action: Action; onClose: () => void }) {
+interface ResetSheetProps {
+  readonly digest: string;
+  reset(expectedDigest?: string): Promise<Outcome>;
+  onClose(): void;
+}
+
+function ResetSheet({ digest, reset, onClose }: ResetSheetProps) {
   return (
     <FormSheet
       title="Reset policy"
       start="Reset policy"
       success="Policy reset."
-      action={action}
+      digest={digest}
+      action={({ expectedDigest }) => reset(expectedDigest)}
       onClose={onClose}
     >
       <p>

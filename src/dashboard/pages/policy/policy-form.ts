@@ -7,6 +7,7 @@ import { graphql, mutation, type FragmentOf, type VariablesOf } from '../../live
 /** Selects every policy field. A field missing from this fragment is lost when the form is saved. */
 export const policyFields = graphql(`
   fragment Policy on ReplicationPolicy {
+    digest
     source
     storedAt
     paused

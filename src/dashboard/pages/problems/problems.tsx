@@ -15,7 +15,8 @@ import { withBasePath } from '../../live/urls.ts';
 import { formatDateTime, formatNumber, pluralize } from '../../texts/format.ts';
 import { appearances } from './headline.tsx';
 import { splitProblems } from './problem-selection.ts';
-import { Caution, execute, hasButton, remedyFields, RemedyItem } from './remedies.tsx';
+import { Caution, hasButton, remedyFields, RemedyItem } from './remedies.tsx';
+import { execute } from './remedy-sheet.tsx';
 
 export const problemFields = graphql(
   `

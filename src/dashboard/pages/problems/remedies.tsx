@@ -1,16 +1,12 @@
-import { parse } from '@0no-co/graphql.web';
 import { TriangleAlert } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { getButtonClass } from '../../actions/button-class.ts';
-import { FormSheet } from '../../actions/sheets.tsx';
 import { HostCommands } from '../../components/snippet.tsx';
-import { mutate } from '../../live/client.ts';
-import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
-import { refetchAll } from '../../live/queries.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { canActAs } from '../../live/session.ts';
-import { RecoverSheet } from '../templates/recover-sheet.tsx';
 import { findButton } from './remedy-buttons.ts';
+import { execute, RemedySheet } from './remedy-sheet.tsx';
 
 export const remedyFields = graphql(`
   fragment RemedyRow on Remedy {
@@ -116,38 +112,29 @@ function StepButton({
   const { mutation: name, input, isDestructive } = step;
   if (!button || name === null || input === null) return null;
   const text = label ?? button.label;
-  const request = {
-    action: () => execute(name, input),
-    success: name === 'scanCluster' ? 'Scan finished.' : `Requested: ${text}.`,
-  };
+  const success = name === 'scanCluster' ? 'Scan finished.' : `Requested: ${text}.`;
   if (!button.needsConfirmation)
     return (
-      <ActionButton {...request} isPrimary={isPreferred}>
+      <ActionButton action={() => execute(name, input)} success={success} isPrimary={isPreferred}>
         {text}
       </ActionButton>
     );
-  const close = () => setOpen(false);
-  const sheet =
-    name === 'recoverTemplate' ? (
-      <RecoverSheet
-        clusterId={String(input['clusterId'])}
-        suggestion={{ ...input, name: String(input['name']) }}
-        onClose={close}
-      />
-    ) : (
-      <FormSheet
-        {...request}
-        title={problem.title}
-        start={text}
-        isDestructive={isDestructive}
-        onClose={close}
-      >
-        <p>{problem.summary}</p>
-        {remedy.caution !== null && (
-          <p class={isDestructive ? 'notice bad' : 'notice warn'}>{remedy.caution}</p>
-        )}
-      </FormSheet>
-    );
+  const sheet = (
+    <RemedySheet
+      name={name}
+      input={input}
+      title={problem.title}
+      start={text}
+      success={success}
+      isDestructive={isDestructive}
+      onClose={() => setOpen(false)}
+    >
+      <p>{problem.summary}</p>
+      {remedy.caution !== null && (
+        <p class={isDestructive ? 'notice bad' : 'notice warn'}>{remedy.caution}</p>
+      )}
+    </RemedySheet>
+  );
   return (
     <>
       <button
@@ -160,11 +147,4 @@ function StepButton({
       {isOpen && sheet}
     </>
   );
-}
-
-/** Runs a mutation by name and reloads the page's data. Every input type is named after its mutation. */
-export async function execute(name: string, input: object) {
-  const outcome = await mutate<unknown, unknown>(parse(mutation(name, '__typename')), input);
-  refetchAll();
-  return outcome;
 }

@@ -45,6 +45,7 @@ const templateDocument = graphql(
         ...TemplateRow
         isBaseCopy
         integrityDetail
+        digest
         buildId
         cores
         memoryBytes

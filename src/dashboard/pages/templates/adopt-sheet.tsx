@@ -37,7 +37,7 @@ const hints = {
 };
 
 interface AdoptSheetProps {
-  readonly template: LineageRow;
+  readonly template: LineageRow & { readonly digest: string };
   /** The name of an orphan's original, if it is known. */
   readonly originalName?: string;
   onClose(): void;
@@ -49,10 +49,7 @@ export function AdoptSheet({ template, originalName, onClose }: AdoptSheetProps)
   const [role, setRole] = useState<keyof typeof roleLabels>(cause === 'ORPHANED' ? 'original' : '');
   const [confirm, setConfirm] = useState('');
   const [asOriginal, asCopy] = [role === 'original', role === 'copy'];
-  const adopt = () => {
-    const input = { clusterId: clusterId ?? '', vmid, asOriginal, asCopy, confirm };
-    return mutate(adoptDocument, input);
-  };
+  const input = { clusterId: clusterId ?? '', vmid, asOriginal, asCopy, confirm };
   return (
     <FormSheet
       title={`Adopt ${name}`}
@@ -64,7 +61,8 @@ export function AdoptSheet({ template, originalName, onClose }: AdoptSheetProps)
       }
       isIncomplete={cause === 'UNVERIFIED' && !asOriginal && !(asCopy && confirm === String(vmid))}
       success={`${name} adopted.`}
-      action={adopt}
+      digest={template.digest}
+      action={({ expectedDigest }) => mutate(adoptDocument, { ...input, expectedDigest })}
       onClose={onClose}
     >
       {cause && <p>{hints[cause]}</p>}

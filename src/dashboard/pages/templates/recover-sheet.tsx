@@ -20,7 +20,7 @@ import {
 const recoverDocument = graphql(
   mutation(
     'recoverTemplate',
-    'plan { source { vmid node } name vmid node pool tags storages } run { databaseId }',
+    'plan { source { vmid node } name vmid node pool tags storages } digest run { databaseId }',
   ),
 );
 
@@ -58,7 +58,7 @@ function RecoverForm({
   const [node, setNode] = useState(suggestion.node ?? '');
   // As in the API, null is the former pool, and an empty string is no pool.
   const [pool, setPool] = useState<string | null>(null);
-  const submit = async ({ dryRun }: ActionRequest) => {
+  const submit = async ({ dryRun, expectedDigest }: ActionRequest) => {
     if (!/^\d{0,9}$/.test(vmid)) return { ...fail('must be a whole number', 'vmid'), plan: null };
     const place = {
       vmid: vmid ? Number(vmid) : null,
@@ -71,6 +71,7 @@ function RecoverForm({
       from,
       ...place,
       dryRun,
+      expectedDigest,
     });
     const { plan, run } = payload;
     if (plan && run)

@@ -8,6 +8,7 @@ import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
+import { useTemplateDigest } from './use-template-digest.ts';
 
 const replicateDocument = graphql(mutation('replicate', 'plans { ...Plan }'), [planFields]);
 
@@ -76,13 +77,15 @@ export function DiscardEditsSheet({
   vmid: number;
   onClose: () => void;
 }) {
+  const digest = useTemplateDigest(input.clusterId ?? '', input.vmid);
   return (
     <FormSheet
       title={`Discard the edits to ${name} (${input.vmid})`}
       start="Discard edits"
       isDestructive
       success="The edits are being discarded."
-      action={() => mutate(discardEditsDocument, input)}
+      digest={digest}
+      action={({ expectedDigest }) => mutate(discardEditsDocument, { ...input, expectedDigest })}
       onClose={onClose}
     >
       <p>
@@ -96,7 +99,7 @@ export function DiscardEditsSheet({
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands }',
+    'remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands } digest',
   ),
 );
 
@@ -115,7 +118,7 @@ const policyNotice = 'This saves a replication policy, which overrides the polic
 
 function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>, excludeSources: boolean) {
   return async (
-    { dryRun, idempotencyKey, confirm }: ActionRequest,
+    { dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest,
     confirmed?: RemovalPreview,
   ): Promise<PreviewResult<RemovalPreview>> => {
     const input = {
@@ -125,6 +128,7 @@ function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose
       excludeSources,
       dryRun,
       confirm,
+      expectedDigest,
       idempotencyKey,
     };
     const payload = await mutate(removeDocument, input);

@@ -48,7 +48,11 @@ export function StoppedNotice({ template, policy, onResumed }: StoppedNoticeProp
     // Saving replaces the whole policy, which may have changed since the page was loaded.
     const { cluster } = await send(policyDocument, { clusterId });
     const resumed = withoutExcludedName(cluster?.replicationPolicy ?? policy, name);
-    const outcome = await mutate(setPolicyDocument, { clusterId, policy: toInput(toForm(resumed)) });
+    const outcome = await mutate(setPolicyDocument, {
+      clusterId,
+      policy: toInput(toForm(resumed)),
+      expectedDigest: resumed.digest,
+    });
     await onResumed();
     return outcome;
   };

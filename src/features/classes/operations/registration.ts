@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { assertUnchanged, type Digested } from '../../../domain/confirmation.ts';
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
@@ -15,6 +16,7 @@ import { readGeneration } from '../../../inventory/moves/evidence.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { inspectRequestedGuests } from '../../../inventory/scan/new-templates.ts';
 import { toVerdictColumns } from '../../../inventory/trust/verdict.ts';
+import { digest } from '../../../lib/digest.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
@@ -79,7 +81,7 @@ export interface ClassTemplateRegistration {
   readonly sourceName: string | null;
 }
 
-export interface RegistrationResult {
+export interface RegistrationResult extends Partial<Digested> {
   readonly registration: ClassTemplateRegistration;
   /** Null in a dry run. */
   readonly template: TemplateRow | null;
@@ -106,7 +108,9 @@ export async function registerClassTemplate(
   const facts = await validateRegistration(context, parseClassInput(registerClassTemplateSchema, input));
   const { registration, confirmed } = facts;
   const described = describeRegistration(facts);
-  if (registration.dryRun) return { registration: described, template: null };
+  const effects = digest([described, facts.existingRow?.generation]);
+  assertUnchanged(registration, effects, `Template ${registration.vmid} or its original`);
+  if (registration.dryRun) return { registration: described, template: null, digest: effects };
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
     await markTemplate({ client, vault: context.store.vault }, confirmed, {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { isClassDeleted } from '../../../domain/class-deletion.ts';
 import { formatClassImage } from '../../../domain/class-image.ts';
+import { assertUnchanged, type Confirmed, type Digested } from '../../../domain/confirmation.ts';
 import { findConfirmationError, recordRemovalBlockers, toNewStep } from '../../../guests/index.ts';
 import { JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
@@ -9,13 +10,21 @@ import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
 import { assertWithinLimits, getLimits, lockLimits } from '../limits.ts';
-import { updateClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
+import { readMachines } from '../machines.ts';
+import {
+  parseClassSettings,
+  updateClassSettings,
+  type ClassRow,
+  type ClassSettings,
+  type ClassState,
+} from '../model.ts';
+import { digestClassPlan } from '../plan/digest.ts';
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';
 import { reserveRange, withPlannedRange } from '../vmid-reservations.ts';
 
 /** The result of a class operation or of its dry run. */
-export interface ClassResult {
+export interface ClassResult extends Partial<Digested> {
   class: ClassRow;
   plan: ClassPlan;
   /** The run that executes the plan. Undefined for a dry run or an empty plan. */
@@ -23,7 +32,7 @@ export interface ClassResult {
 }
 
 /** A class operation that may start a run. */
-export interface ClassRequest {
+export interface ClassRequest extends Confirmed {
   classRow: ClassRow & { clusterId: string };
   kind: Extract<RunKind, `CLASS_${string}`>;
   trigger: RunTrigger;
@@ -72,7 +81,10 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   const plan = { ...(await request.createPlan()), rollBack };
   const limits = getLimits(context, classRow.clusterId);
   if (limits) await assertWithinLimits(context.store.prisma, limits, classRow, { ...request, plan });
-  if (dryRun) return { class: await reloadClass(context, classRow), plan };
+  const machines = await readMachines(context.store.prisma, classRow.id);
+  const digest = digestClassPlan(plan, { publication: parseClassSettings(classRow).publication, machines });
+  assertUnchanged(request, digest, `The plan for class "${classRow.name}"`);
+  if (dryRun) return { class: await reloadClass(context, classRow), plan, digest };
   assertConfirmed(request, plan);
   await recordRemovalBlockers(context.store, classRow.clusterId, {
     keep: plan.keep,

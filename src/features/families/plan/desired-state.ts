@@ -13,9 +13,11 @@ import { computeReadiness, listGaps, type Evaluation, type Readiness } from '../
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { hasRetention, validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
+import { listNameClashes } from './channel-names.ts';
 import { chooseLatest, findChannelVersion, latestChannel } from './channels.ts';
 import { parseVersionBuilds, type BuildClaim } from './claims.ts';
 import { findRetired, listRetirementWarnings } from './retention.ts';
+import { findLatestAfterRevocation } from './revocation.ts';
 import { createStandInCheck, type StandInCheck } from './stand-ins.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
@@ -160,6 +162,7 @@ export function computeDesiredFamily(family: StoredFamily, input: DesiredFamilyI
       .filter(({ name, revokedFrom }) => needed.has(name) || revokedFrom !== null),
     warnings: [
       ...warn('pattern', describeInvalidPattern(spec)),
+      ...warn('channels', listNameClashes(family, versions)),
       ...decisions.flatMap(({ version, conflicts }) => warn(`version/${version}`, conflicts)),
       ...warn('order', listRetirementWarnings({ family: spec, versions, now }, members, retired)),
       ...members.flatMap((member) => {
@@ -184,6 +187,9 @@ function computeLatest(
     .sort((a, b) => compareVersions(family.spec.version.order, a, b))
     .at(-1);
   const search = { family: family.spec, versions, current, now };
+  // A rollback has named this version, so `latest` must not stop at an older one while it is copied again.
+  if (versions.some((item) => item.name === current && isRevoked(item, now)))
+    return findLatestAfterRevocation(search);
   // If a cloud image has lost its original, its replicas serve `latest` until the image is built again.
   const isCarried = versions.some((item) => item.name === current && hasBuildIn(item, coverage.carried));
   if (isCarried) return chooseLatest({ ...search, isCarried });

@@ -91,6 +91,11 @@ function checkPointer(
       ? ['TEMPLATE_NOT_FOUND', `No family or template is named ${name}.`]
       : ['FAMILY_NOT_FOUND', `No family is named ${name}.`];
   const { version, isChannel, revokedFrom, revokedReason } = pointer;
+  if (pointer.isAmbiguous)
+    return [
+      'NAME_AMBIGUOUS',
+      `Family ${name} has both a channel and a version named ${channel}. Use another channel, and remove this one.`,
+    ];
   if (version === null && isChannel)
     return ['CHANNEL_EMPTY', `Channel ${name}@${channel} does not point to a version yet.`];
   if (version === null && !pointer.matchingVmids)

@@ -80,6 +80,8 @@ export interface Candidates {
 /** What a name, a channel or a version points to. */
 export interface ImagePointer {
   readonly isChannel: boolean;
+  /** Whether the request could mean both a channel and another version. */
+  readonly isAmbiguous?: boolean;
   /** Null for a template name, an empty channel and an unknown channel. */
   readonly version: string | null;
   readonly revokedFrom: Date | null;

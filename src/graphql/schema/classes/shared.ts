@@ -1,5 +1,6 @@
 import type { ClassResult, Roster } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { dryRunField, idempotencyKeyDescription, type InputFields } from '../inputs.ts';
 import { definePayload, UserError, type MutationResult } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
@@ -14,6 +15,7 @@ export function classKeyFields(t: InputFields) {
 export function classRunFields(t: InputFields) {
   return {
     dryRun: dryRunField(t, 'Whether to return the planned changes without applying them.'),
+    expectedDigest: expectedDigestField(t),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   };
 }
@@ -46,6 +48,7 @@ export const ClassRunPayload = builder
           'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
         resolve: ({ result }) => result?.run,
       }),
+      digest: t.field(digestField),
       userErrors: t.expose('userErrors', {
         type: [UserError],
         description: 'Errors the client can correct. Empty on success.',

@@ -1,6 +1,8 @@
 import type { ImportedRecord } from '../../../inventory/unmatched-records.ts';
+import { digest } from '../../../lib/digest.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { builder, defineEnum } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { defineInput, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, MutationError, requireService } from '../payloads.ts';
 
@@ -34,6 +36,7 @@ const ForgetInput = defineInput('forgetCluster', (t) => ({
   cluster: t.string({ required: true, description: 'Cluster ID or address of the imported records.' }),
   dryRun: dryRunField(t, 'Lists the records without deleting them.'),
   confirm: t.string({ description: 'Must repeat `cluster`, except in a dry run.' }),
+  expectedDigest: expectedDigestField(t),
 }));
 
 const ForgetPayload = definePayload<ImportedRecord[]>('ForgetClusterPayload', {
@@ -43,6 +46,7 @@ const ForgetPayload = definePayload<ImportedRecord[]>('ForgetClusterPayload', {
       description: 'The records that were deleted, or would be. Empty if the mutation failed.',
       resolve: ({ result }) => result ?? [],
     }),
+    digest: t.field({ ...digestField, resolve: ({ result }) => result && digest(result) }),
   }),
 });
 

@@ -8,8 +8,15 @@ import type {
 } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
-import { defineMutation, definePayload, exposeResult, MutationError } from '../payloads.ts';
+import {
+  defineMutation,
+  definePayload,
+  exposeResult,
+  MutationError,
+  type MutationResult,
+} from '../payloads.ts';
 import { FamilyDefinition, toFamilyConfig } from './definition.ts';
 
 function requireFamilies({ services }: GraphqlContext): FamilyService {
@@ -20,6 +27,7 @@ function requireFamilies({ services }: GraphqlContext): FamilyService {
 const descriptions = {
   family: 'Name of the family.',
   dryRun: 'Whether to preview the result without applying it.',
+  digest: 'The `Family.digest` that the user saw',
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
@@ -35,22 +43,35 @@ const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').im
   }),
 });
 
-function defineMovePayload(name: string) {
-  return definePayload<ChannelMoveResult>(name, {
-    description: 'Result of pointing a channel to a different version.',
-    fields: exposeResult('moved', ChannelMovedRef, 'The channel move. Null on error.'),
-  });
-}
+const warningsField = {
+  description: 'Says which nodes have no copy of the version that the channel moves to.',
+  resolve: ({ result }: MutationResult<{ readonly warnings: readonly string[] }>) => result?.warnings ?? [],
+} as const;
 
-const PromotePayload = defineMovePayload('PromoteVersionPayload');
-const RollbackPayload = defineMovePayload('RollbackChannelPayload');
+const moveDescription = 'Result of pointing a channel to a different version.';
+const exposeMove = exposeResult<ChannelMoveResult, ChannelMoveResult>(
+  'moved',
+  ChannelMovedRef,
+  'The channel move. Null on error.',
+);
+
+const PromotePayload = definePayload<ChannelMoveResult>('PromoteVersionPayload', {
+  description: moveDescription,
+  fields: (t) => ({ ...exposeMove(t), warnings: t.stringList(warningsField) }),
+});
+
+const RollbackPayload = definePayload<ChannelMoveResult>('RollbackChannelPayload', {
+  description: moveDescription,
+  fields: (t) => ({ ...exposeMove(t), warnings: t.stringList(warningsField), digest: t.field(digestField) }),
+});
 
 const PromoteInput = defineInput('promoteVersion', (t) => ({
   family: t.string({ required: true, description: descriptions.family }),
   version: t.string({ required: true, description: 'Name of the version.' }),
   channel: t.string({
     required: true,
-    description: 'Name of the channel, which is created if it does not exist.',
+    description:
+      'Name of the channel, which is created if it does not exist. It must not look like a version.',
   }),
   reason: t.string({
     description: 'Reason for promoting the version. The reason is recorded in the channel history.',
@@ -60,6 +81,7 @@ const PromoteInput = defineInput('promoteVersion', (t) => ({
       'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
   }),
   dryRun: dryRunField(t, descriptions.dryRun),
+  expectedDigest: expectedDigestField(t, descriptions.digest),
 }));
 
 const RollbackInput = defineInput('rollbackChannel', (t) => ({
@@ -69,6 +91,7 @@ const RollbackInput = defineInput('rollbackChannel', (t) => ({
     description: 'Reason for rolling back the channel. The reason is recorded in the channel history.',
   }),
   dryRun: dryRunField(t, descriptions.dryRun),
+  expectedDigest: expectedDigestField(t),
 }));
 
 const RevokeInput = defineInput('revokeVersion', (t) => ({
@@ -81,6 +104,7 @@ const RevokeInput = defineInput('revokeVersion', (t) => ({
   }),
   from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
   dryRun: dryRunField(t, descriptions.dryRun),
+  expectedDigest: expectedDigestField(t),
 }));
 
 const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').implement({
@@ -92,6 +116,14 @@ const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').i
       description:
         'Channels that still point to the revoked version. `resolveTemplate` returns no template for these channels until they are moved to another version manually.',
     }),
+    movesLatest: t.boolean({
+      description: 'Whether `latest` points to the version, and therefore leaves it.',
+      resolve: ({ latestVersion }) => latestVersion !== undefined,
+    }),
+    latestVersion: t.exposeString('latestVersion', {
+      nullable: true,
+      description: 'The version that `latest` returns to. Null if it does not move, or has no version left.',
+    }),
     classIds: t.exposeIntList('classIds', {
       description: 'Database IDs of the classes created from the version.',
     }),
@@ -99,7 +131,15 @@ const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').i
 });
 
 const RevokePayload = definePayload<RevocationResult>('RevokeVersionPayload', {
-  fields: exposeResult('revocation', RevocationRef, 'The effects of the revocation. Null on error.'),
+  fields: (t) => ({
+    revocation: t.expose('result', {
+      type: RevocationRef,
+      nullable: true,
+      description: 'The effects of the revocation. Null on error.',
+    }),
+    warnings: t.stringList(warningsField),
+    digest: t.field(digestField),
+  }),
 });
 
 function defineNamePayload(name: string, subject: string) {
@@ -121,6 +161,7 @@ const UnrevokeInput = defineInput('unrevokeVersion', (t) => ({
   family: t.string({ required: true, description: descriptions.family }),
   version: t.string({ required: true, description: 'Name of the version.' }),
   dryRun: dryRunField(t, descriptions.dryRun),
+  expectedDigest: expectedDigestField(t, descriptions.digest),
 }));
 
 const RemoveChannelInput = defineInput('removeChannel', (t) => ({
@@ -130,6 +171,7 @@ const RemoveChannelInput = defineInput('removeChannel', (t) => ({
     description: 'Reason for removing the channel. The reason is recorded in the channel history.',
   }),
   dryRun: dryRunField(t, descriptions.dryRun),
+  expectedDigest: expectedDigestField(t, descriptions.digest),
 }));
 
 defineMutation('unrevokeVersion', {
@@ -189,9 +231,9 @@ defineMutation('revokeVersion', {
 });
 
 function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlContext) {
-  const { family, channel, reason, dryRun } = input;
+  const { family, channel, reason, dryRun, expectedDigest } = input;
   const author = { actor: caller.name, isAdmin: hasRole(caller, 'ADMIN') };
-  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, ...author };
+  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, expectedDigest, ...author };
 }
 
 const SaveFamilyInput = defineInput('saveFamily', (t) => ({
@@ -200,6 +242,7 @@ const SaveFamilyInput = defineInput('saveFamily', (t) => ({
     t,
     'If true, the family is not saved, and the mutation only returns the original templates that match its rules.',
   ),
+  expectedDigest: expectedDigestField(t, `${descriptions.digest}, or an empty string for a new family`),
 }));
 
 const DeleteFamilyInput = defineInput('deleteFamily', (t) => ({
@@ -209,6 +252,7 @@ const DeleteFamilyInput = defineInput('deleteFamily', (t) => ({
       'Whether the next replication runs delete the templates that the family built from cloud images, and their copies. Default false.',
   }),
   dryRun: dryRunField(t, 'Whether to validate the request without removing the family.'),
+  expectedDigest: expectedDigestField(t, descriptions.digest),
 }));
 
 const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implement({
@@ -255,6 +299,7 @@ defineMutation('saveFamily', {
   run: ({ input }, context) =>
     requireFamilies(context).save({
       family: toFamilyConfig(input.definition),
+      expectedDigest: input.expectedDigest,
       dryRun: input.dryRun ?? false,
     }),
 });
@@ -268,6 +313,7 @@ defineMutation('deleteFamily', {
   run: ({ input }, context) =>
     requireFamilies(context).remove({
       name: input.name,
+      expectedDigest: input.expectedDigest,
       deleteTemplates: input.deleteTemplates ?? false,
       dryRun: input.dryRun ?? false,
     }),

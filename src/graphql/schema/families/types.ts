@@ -1,6 +1,7 @@
 import type { ChannelMove, Family, FamilyVersion, Template, VersionClone } from '../../../../prisma/types.ts';
 import {
   compareVersions,
+  digestFamily,
   computeVersionState,
   parseFamilyWarnings,
   parseStoredFamily,
@@ -254,6 +255,16 @@ builder.prismaNode('Family', {
     'A group of templates that are successive versions of the same image. Channels point to individual versions.',
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the family.' }),
+    digest: t.string({
+      description:
+        'Changes with the rules, the versions and every channel except `latest`. See `expectedDigest` in the mutations.',
+      resolve: async (family, _args, context) => {
+        const list = { parent: { familyId: family.id }, query: {} };
+        const { versionList, channelList } = context.loaders;
+        const [versions, channels] = await Promise.all([versionList.load(list), channelList.load(list)]);
+        return digestFamily({ id: family.id, spec: readSpec(family, context), versions, channels });
+      },
+    }),
     managedByConfig: t.exposeBoolean('fromFile', {
       description: 'Whether the family is defined in the clusters file and can be edited only there.',
     }),

@@ -2,6 +2,7 @@ import type { ReplicationRun } from '../../../../prisma/types.ts';
 import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import {
   confirmDescription,
   dropNulls,
@@ -160,6 +161,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
     dryRun: dryRunField(t, 'Whether to preview the removal without removing anything.'),
+    expectedDigest: expectedDigestField(t, 'The `digest` of a dry run, to send along with `previewedVmids`'),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -190,6 +192,7 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
       resolve: ({ result }, _args, { caller }) =>
         result?.remaining.filter(({ clusterId }) => caller.clusters?.includes(clusterId) ?? true) ?? [],
     }),
+    digest: t.field(digestField),
     warnings: t.stringList({
       description:
         'Messages about the names that tools clone and that the removal deletes from a node, about previous images, about where the replicas of `storage` return, and about what else `excludeSources` affects.',

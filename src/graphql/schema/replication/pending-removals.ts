@@ -1,7 +1,8 @@
 import type { PendingRemoval } from '../../../../prisma/types.ts';
-import { listPendingRemovals } from '../../../features/removals/index.ts';
+import { digestRemovals, listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
 import { builder } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { confirmDescription, defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { RemovalCause } from './plan.ts';
@@ -49,6 +50,7 @@ const ApproveRemovalsInput = defineInput('approveRemovals', (t) => ({
   }),
   confirm: t.string({ description: confirmDescription('the cluster') }),
   dryRun: dryRunField(t, 'Whether to list the removals without approving them.'),
+  expectedDigest: expectedDigestField(t),
 }));
 
 const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsPayload', {
@@ -58,6 +60,7 @@ const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsP
       description: 'The approved removals, with the reasons why they needed approval.',
       resolve: ({ result }) => result ?? [],
     }),
+    digest: t.field({ ...digestField, resolve: ({ result }) => result && digestRemovals(result) }),
   }),
 });
 

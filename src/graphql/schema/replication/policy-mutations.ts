@@ -1,7 +1,8 @@
 import type { PolicyChangeResult } from '../../../features/replication/index.ts';
 import { dropAllNulls } from '../../../lib/validation.ts';
-import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
+import { readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
+import { expectedDigestField } from '../confirmations.ts';
 import { defineInput, dryRunField, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, defineMutation } from '../payloads.ts';
 import { ReplicationPlan } from './plan.ts';
@@ -39,6 +40,8 @@ function toInputPath(path: readonly string[], { storage }: PolicyInput): string[
   return [...policyPath, ...(index >= 0 ? ['storage', String(index)] : path)];
 }
 
+const digestSource = 'The `digest` of the `Cluster.replicationPolicy` that the user saw';
+
 const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
   clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
   policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
@@ -46,6 +49,7 @@ const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
     t,
     'Whether to preview the replication plan under the new policy without saving that policy.',
   ),
+  expectedDigest: expectedDigestField(t, digestSource),
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
 }));
 
@@ -94,7 +98,10 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
   }),
 });
 
-const ResetInput = defineClusterInput('resetReplicationPolicy');
+const ResetInput = defineInput('resetReplicationPolicy', (t) => ({
+  clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  expectedDigest: expectedDigestField(t, digestSource),
+}));
 
 defineMutation('setReplicationPolicy', {
   authScopes: { admin: true },
@@ -102,11 +109,12 @@ defineMutation('setReplicationPolicy', {
   args: inputArgument(SetReplicationPolicyInput, 'The cluster to update and its new replication policy.'),
   description:
     "Sets the replication policy of a cluster, overriding the cluster's entire `replication` section in the clusters file. The policy takes effect the next time a run is planned and persists across restarts.",
-  run: ({ input: { clusterId, policy, dryRun, idempotencyKey } }, context) =>
+  run: ({ input: { clusterId, policy, dryRun, idempotencyKey, expectedDigest } }, context) =>
     requireService(context, 'replicator').setPolicy({
       clusterId,
       policy: toPolicyConfig(policy),
       dryRun: dryRun ?? false,
+      expectedDigest,
       idempotencyKey: idempotencyKey ?? undefined,
     }),
   locateIssue: (path, { input }) => toInputPath(path, input.policy),
@@ -118,5 +126,5 @@ defineMutation('resetReplicationPolicy', {
   args: inputArgument(ResetInput, 'The cluster whose policy will be reset.'),
   description:
     'Removes the stored policy. The cluster reverts to the policy in the clusters file or, if there is none, to the default policy.',
-  run: ({ input }, context) => requireService(context, 'replicator').resetPolicy(input.clusterId),
+  run: ({ input }, context) => requireService(context, 'replicator').resetPolicy(input.clusterId, input),
 });

@@ -7,6 +7,7 @@ import {
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../../../features/placements/index.ts';
+import { digestPolicy } from '../../../features/replication/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import {
   defineOptionEnum,
@@ -330,6 +331,10 @@ export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('Replicat
       type: PolicySource,
       description:
         'Whether the policy is the default, comes from the clusters file or was set through the API.',
+    }),
+    digest: t.string({
+      description: 'Changes with the policy and its source. See `expectedDigest` in the mutations.',
+      resolve: digestPolicy,
     }),
     storedAt: t.expose('storedAt', {
       type: 'DateTime',

@@ -1,6 +1,7 @@
 import type { ReplicationRun } from '../../../../prisma/types.ts';
 import { parseId } from '../../ids.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
+import { expectedDigestField } from '../confirmations.ts';
 import { defineInput, inputArgument, type InputFields } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
@@ -33,6 +34,7 @@ defineMutation('retryReplicationRun', {
 const DiscardTemplateEditsInput = defineInput('discardTemplateEdits', (t) => ({
   clusterId: t.string({ description: 'Cluster ID. Needed only if several clusters have the VMID.' }),
   vmid: t.int({ required: true, description: 'VMID of the replica or link copy.' }),
+  expectedDigest: expectedDigestField(t, 'The `Template.digest` that the user saw'),
 }));
 
 defineMutation('discardTemplateEdits', {
@@ -41,11 +43,12 @@ defineMutation('discardTemplateEdits', {
   args: inputArgument(DiscardTemplateEditsInput, 'The edited copy.'),
   description:
     'Discards the manual changes to a `MODIFIED` copy. A run resets its settings or, if that is not possible, replaces it. A replaced copy is kept while linked clones depend on it.',
-  run: async ({ input: { vmid, clusterId: given } }, context) => {
+  run: async ({ input: { vmid, clusterId: given, expectedDigest } }, context) => {
     const clusterId = await locateTemplate(context.prisma, vmid, given);
     return requireService(context, 'replicator').discardTemplateEdits({
       clusterId,
       vmid,
+      expectedDigest,
       trigger: context.trigger,
     });
   },

@@ -1,5 +1,6 @@
 import type { Template } from '../../../../prisma/types.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
+import { expectedDigestField } from '../confirmations.ts';
 import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { TemplateRef } from './types.ts';
@@ -16,6 +17,7 @@ const AdoptInput = defineInput('adoptTemplate', (t) => ({
       'Makes an unverified template the replica that it claims to be. Lookups then return it in place of its original, and it is deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
   }),
   confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
+  expectedDigest: expectedDigestField(t, 'The `Template.digest` that the user saw'),
 }));
 
 const AdoptPayload = definePayload<Template>('AdoptTemplatePayload', {

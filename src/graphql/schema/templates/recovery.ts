@@ -10,6 +10,7 @@ import { readLostName } from '../../../inventory/lineage/adoption.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
 import { isDefined } from '../../reads/filters.ts';
 import { builder } from '../builder.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
@@ -109,6 +110,7 @@ const RecoverInput = defineInput('recoverTemplate', (t) => ({
   node: t.string({ description: 'Defaults to the node of the former original.' }),
   pool: t.string({ description: 'Defaults to the pool of the former original. An empty string means none.' }),
   dryRun: dryRunField(t, 'Returns the plan without queuing a run.'),
+  expectedDigest: expectedDigestField(t),
 }));
 
 const RecoverPayload = definePayload<RecoveryResult>('RecoverTemplatePayload', {
@@ -119,6 +121,7 @@ const RecoverPayload = definePayload<RecoveryResult>('RecoverTemplatePayload', {
       description: 'What the recovery does. Null on error.',
       resolve: ({ result }) => result?.plan,
     }),
+    digest: t.field(digestField),
     run: t.field({
       type: ReplicationRunRef,
       nullable: true,

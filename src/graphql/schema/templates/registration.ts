@@ -6,6 +6,7 @@ import type {
 import { builder } from '../builder.ts';
 import { ClassPlanRef } from '../classes/plan.ts';
 import { classKeyFields } from '../classes/shared.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
 import { dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
@@ -43,6 +44,7 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
       t,
       'Whether to validate the input and return the `registration` without recording it.',
     ),
+    expectedDigest: expectedDigestField(t),
   }),
 });
 
@@ -97,6 +99,7 @@ const RegisterClassTemplatePayload = definePayload<RegistrationResult & BaseCopy
           'The copies that `replicate` creates, removes and keeps. Null if they cannot be planned, or if a run is already copying the template.',
         resolve: ({ result }) => result?.plan,
       }),
+      digest: t.field(digestField),
       run: t.field({
         type: ReplicationRunRef,
         nullable: true,

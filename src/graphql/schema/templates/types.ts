@@ -1,5 +1,6 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { getBaseRevision, loadSharedStorageCheck } from '../../../features/lookups/index.ts';
+import { digestTemplateState } from '../../../features/replication/index.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -116,6 +117,11 @@ builder.prismaObjectFields('Template', (t) => ({
 }));
 
 builder.prismaObjectFields('Template', (t) => ({
+  digest: t.string({
+    description:
+      'Changes with the guest, its state and its integrity. See `expectedDigest` in `adoptTemplate`.',
+    resolve: digestTemplateState,
+  }),
   role: t.field({
     type: TemplateRole,
     description: 'What the template is.',

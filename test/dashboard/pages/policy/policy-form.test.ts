@@ -9,6 +9,7 @@ const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../s
 
 /** A policy with a non-default value in every field. */
 const policy: Policy = {
+  digest: 'digest',
   source: 'STORED',
   storedAt: '2026-12-18T12:00:00Z',
   paused: true,

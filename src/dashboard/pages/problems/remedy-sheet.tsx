@@ -1,0 +1,76 @@
+import { parse } from '@0no-co/graphql.web';
+import type { ComponentChildren } from 'preact';
+import { ActionSheet, FormSheet, type ActionRequest } from '../../actions/sheets.tsx';
+import { mutate } from '../../live/client.ts';
+import { mutation } from '../../live/graphql.ts';
+import { hasFailed } from '../../live/outcome.ts';
+import { refetchAll } from '../../live/queries.ts';
+import { RecoverSheet } from '../templates/recover-sheet.tsx';
+import { useTemplateDigest } from '../templates/use-template-digest.ts';
+
+interface RemedySheetProps {
+  /** The name of the mutation. */
+  readonly name: string;
+  readonly input: Readonly<Record<string, unknown>>;
+  readonly title: string;
+  readonly start: string;
+  readonly success: string;
+  readonly isDestructive: boolean;
+  readonly children: ComponentChildren;
+  onClose(): void;
+}
+
+/** What the dry runs of remedies return. */
+interface RemedyPlan {
+  readonly digest?: string | null;
+  readonly moved?: { readonly channel: string; readonly toVersion: string } | null;
+  readonly remove?: readonly { readonly vmid: number }[];
+}
+
+const planFields: Readonly<Partial<Record<string, string>>> = {
+  approveRemovals: 'digest',
+  removeReplicas: 'digest remove { vmid }',
+  rollbackChannel: 'digest moved { channel toVersion }',
+};
+
+/** Runs a mutation by name, and then reloads the page's data. Every input type is named after its mutation. */
+export async function execute(name: string, input: Readonly<Record<string, unknown>>) {
+  const document = parse(mutation(name, planFields[name] ?? '__typename'));
+  const outcome = await mutate<RemedyPlan, unknown>(document, input);
+  if (!input['dryRun']) refetchAll();
+  return outcome;
+}
+
+/** Renders the dialog that confirms a remedy's mutation. */
+export function RemedySheet(props: RemedySheetProps) {
+  const { name, input, onClose } = props;
+  if (name === 'recoverTemplate') {
+    const suggestion = { ...input, name: String(input['name']) };
+    return <RecoverSheet clusterId={String(input['clusterId'])} suggestion={suggestion} onClose={onClose} />;
+  }
+  if (name === 'adoptTemplate' || name === 'discardTemplateEdits') return <TemplateRemedySheet {...props} />;
+  if (name in planFields) return <PlannedRemedySheet {...props} />;
+  return <FormSheet {...props} action={() => execute(name, input)} />;
+}
+
+function TemplateRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
+  const digest = useTemplateDigest(String(input['clusterId']), Number(input['vmid']));
+  return (
+    <FormSheet
+      {...sheet}
+      digest={digest}
+      action={({ expectedDigest }) => execute(name, { ...input, expectedDigest })}
+    />
+  );
+}
+
+function PlannedRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
+  const submit = async ({ dryRun, expectedDigest }: ActionRequest, confirmed?: RemedyPlan) => {
+    const previewedVmids = confirmed?.remove?.map(({ vmid }) => vmid);
+    const payload = await execute(name, { ...input, dryRun, expectedDigest, previewedVmids });
+    return { ...payload, plan: hasFailed(payload) ? null : payload };
+  };
+  const describe = ({ moved }: RemedyPlan) =>
+    moved && <p>{`The channel ${moved.channel} returns to version ${moved.toVersion}.`}</p>;
+  return <ActionSheet<RemedyPlan> {...sheet} submit={submit} describe={describe} />;
+}

@@ -1,0 +1,131 @@
+/** Tests that a dialog does what it names, or is refused, if someone else acts while it is open. */
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
+import { buildClassWorld, clusterId, original } from '../features/classes/support/class-world.ts';
+import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+
+const versions = { '1.9.0': 7190, '2.0.0': 7200, '2.1.0': 7210 };
+const family = { name: 'web', originals: { names: ['web-*'] }, version: { pattern: 'web-(?<version>.+)' } };
+
+let dashboard: Dashboard;
+let page: Page;
+
+beforeAll(async () => {
+  const originals = Object.entries(versions).map(([version, vmid]) => ({
+    vmid,
+    name: `web-${version}`,
+    node: 'pve1',
+    template: true,
+    disks: [{ key: 'scsi0', storage: 'data', size: '1G' }],
+  }));
+  const clusters = buildClassWorld({ nodes: 2 }).clusters.map((cluster) => ({
+    ...cluster,
+    guests: [...(cluster.guests ?? []), ...originals],
+  }));
+  dashboard = await openDashboard({
+    world: worldSchema.parse({ clusters }),
+    speed: 500,
+    config: { families: [family], replicateAtStart: false },
+  });
+  await send(`scanCluster(input: { clusterId: "${clusterId}" })`);
+  page = await dashboard.open('/');
+});
+afterAll(() => dashboard.close());
+
+/** Executes a mutation as another user, and waits for the work that it starts. */
+async function send(mutation: string): Promise<void> {
+  const response = await fetch(`${dashboard.url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ query: `mutation { payload: ${mutation} { userErrors { message } } }` }),
+  });
+  expect(await response.json()).toEqual({ data: { payload: { userErrors: [] } } });
+  await dashboard.hub().jobs?.settled();
+}
+
+const promote = (version: string, channel: string) =>
+  send(`promoteVersion(input: { family: "web", version: "${version}", channel: "${channel}", force: true })`);
+
+async function resolve(channel: string): Promise<number> {
+  const url = `${dashboard.url}/api/families/web/channels/${channel}?node=pve1`;
+  return Number(await (await fetch(url, { headers: { accept: 'text/plain' } })).text());
+}
+
+const sheet = () => page.getByRole('dialog');
+const button = (name: string) => sheet().getByRole('button', { name, exact: true });
+const waitForPreview = (name: string) => button(name).click({ trial: true });
+
+/** Presses a button of the dialog, and expects a refusal. */
+async function expectRefusal(name: string): Promise<void> {
+  await button(name).click();
+  const refusal = sheet().getByText('has changed in the meantime');
+  await expect.poll(async () => (await refusal.count()) > 0 || (await sheet().count()) === 0).toBe(true);
+  expect(await refusal.count()).toBe(1);
+}
+
+async function confirm(name: string): Promise<void> {
+  await button(name).click();
+  await sheet().waitFor({ state: 'detached' });
+}
+
+test('a rollback names the nodes that lack the version, and is refused after another promotion', async () => {
+  await promote('1.9.0', 'stable');
+  await promote('2.0.0', 'stable');
+  await page.goto(`${dashboard.url}/families/web`);
+  await page.getByRole('button', { name: 'Roll back stable' }).click();
+  await waitForPreview('Roll back to 1.9.0');
+  await send(`replicate(input: { vmids: [${versions['2.1.0']}] })`);
+  await promote('2.1.0', 'stable');
+  await expectRefusal('Roll back to 1.9.0');
+  expect(await resolve('stable')).toBe(versions['2.1.0']);
+  await sheet()
+    .getByText(/pve2 .* no copy of version 2\.0\.0/)
+    .waitFor();
+  await confirm('Roll back to 2.0.0');
+  expect(await resolve('stable')).toBe(versions['2.0.0']);
+});
+
+test('the removal of a channel is refused after it has moved', async () => {
+  await promote('1.9.0', 'beta');
+  await page.goto(`${dashboard.url}/families/web`);
+  await page.getByRole('button', { name: 'More actions for 1.9.0' }).click();
+  await page.getByRole('button', { name: 'Remove channel beta' }).click();
+  await waitForPreview('Remove channel');
+  await promote('2.1.0', 'beta');
+  await expectRefusal('Remove channel');
+  expect(await resolve('beta')).toBe(versions['2.1.0']);
+  await confirm('Remove channel');
+  expect(await resolve('beta')).toBeNaN();
+});
+
+test('the reset of a policy is refused after someone else has saved another', async () => {
+  const save = (percent: number) =>
+    send(
+      `setReplicationPolicy(input: { clusterId: "${clusterId}", policy: { mode: ON_DEMAND, reservePercent: ${percent} } })`,
+    );
+  const countStored = () => dashboard.hub().store.prisma.replicationPolicy.count();
+  await save(20);
+  await page.goto(`${dashboard.url}/clusters/${clusterId}?view=policy`);
+  await page.getByRole('button', { name: 'Reset policy' }).click();
+  await save(30);
+  await expectRefusal('Reset policy');
+  expect(await countStored()).toBe(1);
+  await confirm('Reset policy');
+  expect(await countStored()).toBe(0);
+});
+
+test('the reset of a student is refused after the VM was given to someone else', async () => {
+  const input = `name: "Linux", clusterId: "${clusterId}", sourceVmid: ${original}, roster: "Ann", teacherMachine: false`;
+  await send(`createClass(input: { ${input} })`);
+  await send('deployClass(input: { classId: 1 })');
+  await page.goto(`${dashboard.url}/classes/1`);
+  await page.getByRole('button', { name: 'Actions for Ann' }).click();
+  await page.getByRole('button', { name: 'Reset VM', exact: true }).first().click();
+  await waitForPreview('Reset VM');
+  await send('updateStudent(input: { classId: 1, number: 1, name: "Ben" })');
+  await expectRefusal('Reset VM');
+  await sheet().getByText('The work of Ben will be lost').waitFor();
+  await confirm('Reset VM');
+  expect(dashboard.violations).toEqual([]);
+});
