@@ -19,6 +19,7 @@ export const gateTests = {
     'features/replication/{happy-path,service}.',
     'features/status/headline.',
     'inventory/stamps/',
+    'features/placements/{older-images,stale-base}.',
     'features/classes/operations/registration.',
     'graphql/schema/templates/{lookups,queries}.',
   ],

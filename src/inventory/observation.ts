@@ -197,6 +197,10 @@ export interface ObservedTemplate {
   proof?: LineageProof;
   /** Set by `proveObservation` if the template is an original that is new or has other disks. */
   history?: TemplateHistory;
+  /** Set with the history CONVERTED: the start of that task, in epoch milliseconds. */
+  convertedAt?: number;
+  /** Set by `proveObservation` for the same templates: the end of the cluster's previous scan, if there was one. */
+  previousScanAt?: number;
   /** Set by `proveObservation`: whether a backup may have replaced the recorded guest without changing its identity. */
   mayBeBackup?: boolean;
   /** Set by `proveObservation` if the template is an original, and its cluster has no trust rule. */

@@ -23,7 +23,6 @@ export const gateVariants = [
   'make a linked clone on each node (qemu, <name>)',
   'delete, then rebuild under a new VMID (qemu, <name>)',
   'clone a replica, customize and convert (lxc, <name>-replica)',
-  'build the same template on each node in turn (qemu, <name>)',
   'rename and move an original (qemu, <name>)',
   'delete an original, and reuse its VMID for something else (lxc, <name>-replica)',
   'build one dated template each night, with a family (qemu, <name>)',
@@ -39,7 +38,8 @@ export const gateVariants = [
 
   // Shared names
   'build on another node a day later, and rename the old template (lxc, <name>)',
-  'start with copies made by hand (lxc, <name>-replica)',
+  'build on each node in turn, and again a day later (qemu, <name>)',
+  'copy a template by hand while the server is stopped (lxc, <name>-replica)',
   'delete a bad build beside the old template, over a link (qemu, <name>)',
 
   // Recovery

@@ -67,19 +67,17 @@ const besideLinkedClones: Workflow = {
   },
 };
 
-/** Expects that an older original keeps only its own node, and runs a command that the warning about it prints. */
+/** Expects that an older original serves no node, and runs a command that the note about it prints. */
 async function retire(
   admin: Administrator,
   built: Template,
   older: Template,
   verb: 'set' | 'destroy',
 ): Promise<void> {
-  await expectName(admin, built, [older]);
-  deepEqual(await admin.listWarnings(), [], 'The other nodes may still be about to be rebuilt');
-  await expectMeaning(admin, built, 'SAME_NAME_OLDER');
-  await expectName(admin, built, [older]);
+  await expectName(admin, built);
+  await expectCalm(admin, built);
   for (const original of [built, older]) await expectOwnImage(admin.lab, original, [original.node]);
-  await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, older.vmid), verb);
+  await applyRemedy(admin, await expectProblem(admin, 'INFO', name, older.vmid), verb);
   await expectName(admin, built);
   await expectCalm(admin, built);
 }
@@ -112,7 +110,9 @@ const onOneNode: Workflow = {
     await admin.wait(4 * minute);
     await passHours(admin, 24);
     await retire(admin, await rebuild(rebuilt), forgotten, 'destroy');
-    await expectRemoved(admin.lab, forgotten, 'The copies must go with their original');
+    // The next run in a link's target removes its copies.
+    await passHours(admin, 24);
+    await expectReplaced(admin, forgotten);
   },
 };
 
@@ -130,9 +130,10 @@ const afterAdoption: Workflow = {
     await admin.wait(minute);
     const adopted = (await listHolders(lab, lost.label)).find((copy) => copy.name === lost.name);
     ok(adopted, 'The adopted replica must have the name of the original');
+    const older = admin.noteAdoption({ ...lost, ...adopted });
     await expectName(admin, lost);
     await passHours(admin, 24);
-    await retire(admin, await admin.make({ name }), { ...lost, ...adopted }, 'destroy');
+    await retire(admin, await admin.make({ name }), older, 'destroy');
     await expectReplaced(admin, lost);
   },
 };
@@ -144,26 +145,23 @@ const inTurn: Workflow = {
   async run(admin) {
     const templates = [];
     for (const node of admin.lab.nodes) {
-      templates.push(await admin.make({ name, node }));
-      await admin.wait(90_000);
+      const built = await admin.make({ name, node });
+      templates.push(built);
+      await expectName(admin, built);
     }
-    await admin.expectServed();
     await passHours(admin, 24);
     for (const old of templates) {
       await admin.delete(old);
-      await admin.make({ name, node: old.node });
-      await admin.wait(2 * minute);
-      deepEqual(await admin.listWarnings(), []);
+      const built = await admin.make({ name, node: old.node });
+      await expectName(admin, built);
+      await expectCalm(admin, built);
     }
-    await passHours(admin, 2);
-    // Here, people mean each node's own image.
-    await admin.expectServed();
   },
 };
 
 const copiedByHand: Workflow = {
   ...suffixed,
-  title: 'start with copies made by hand',
+  title: 'copy a template by hand while the server is stopped',
   async run(admin) {
     const original = await startWith(admin, async () => {
       const first = await admin.make({ name });
@@ -172,37 +170,38 @@ const copiedByHand: Workflow = {
     });
     await expectName(admin, original);
     await expectCalm(admin, original);
-    await admin.expectServed();
   },
 };
 
 const slowRebuild: Workflow = {
   ...suffixed,
-  title: 'rebuild for 15 minutes, while another node has an older copy made by hand',
+  title: 'rebuild for 15 minutes, while another node has an older build without replicas',
   async run(admin) {
     const { lab } = admin;
-    const first = await publish(admin, { name });
-    const handMade = await admin.copyByHand(first, lab.nodes[1]);
-    await admin.expectServed();
+    const [older, first] = await startWith(
+      admin,
+      async () => [await admin.make({ name, node: lab.nodes[1] }), await admin.make({ name })] as const,
+    );
+    await expectName(admin, first);
     await passHours(admin, 24);
     await admin.delete(first);
     const second = await admin.make({ name, vmid: first.vmid });
-    await expectName(admin, second, [handMade]);
+    await expectName(admin, second);
     await admin.wait(minute);
     await admin.delete(second);
     const cluster = { ...lab, id: clusterId };
     const whileInstalling = async () => {
       for (let minutes = 0; minutes < 15; minutes++) {
         await lab.sleep(minute);
-        for (const node of lab.nodes.filter((other) => other !== handMade.node))
-          notEqual(await lookUp(lab, cluster, node, name), handMade.label, `${node} has gone back`);
+        for (const node of lab.nodes)
+          notEqual(await lookUp(lab, cluster, node, name), older.label, `${node} has gone back`);
         for (const { node, label } of await listNamedReplicas(admin, cluster, name))
-          notEqual(label, handMade.label, `The replica on ${node} has gone back`);
+          notEqual(label, older.label, `The replica on ${node} has gone back`);
       }
     };
     const third = await admin.make({ name, whileInstalling });
-    await expectName(admin, third, [handMade]);
-    await expectMeaning(admin, third, 'SAME_NAME_OLDER');
+    await expectName(admin, third);
+    await expectCalm(admin, third);
   },
 };
 
@@ -332,8 +331,7 @@ const foundTogether = (['set', 'modify'] as const).map((verb): Workflow => ({
     await passHours(admin, 2);
     // The commands choose which of the two they change, so either image is right, if its original still has the name.
     const label = await lookUp(lab, { ...lab, id: clusterId }, lab.nodes[2] ?? '', name);
-    const [winner, loser] = label === good.label ? [good, other] : [other, good];
-    await expectName(admin, winner, verb === 'modify' ? [loser] : []);
+    await expectName(admin, label === good.label ? good : other);
     deepEqual(await admin.listWarnings(), []);
   },
 }));

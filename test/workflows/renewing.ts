@@ -121,23 +121,6 @@ const replaceDisk: Workflow = {
   },
 };
 
-const eachNode: Workflow = {
-  title: 'build the same template on each node in turn',
-  async run(admin) {
-    const templates = [];
-    for (const node of admin.lab.nodes) {
-      templates.push(await admin.make({ name, node }));
-      await admin.wait(90_000);
-    }
-    await admin.expectServed();
-    for (const template of templates) {
-      await admin.delete(template);
-      await admin.make({ name, node: template.node, vmid: template.vmid, installMs: 2 * minute });
-    }
-    await admin.expectServed();
-  },
-};
-
 const buildingTag: Workflow = {
   title: 'convert with a building tag, test, protect, and remove the tag',
   policy: { templates: { exclude: { tags: ['building'] } } },
@@ -219,4 +202,4 @@ export const linking = [overLink, slowDown(overLink)];
 export const slow = [sameVmid, deleteFirst, buildingTag].map(slowDown);
 export const rebuilding = [sameVmid, deleteFirst, deleteLast];
 export const cloning = [cloneOriginal, cloneReplica, cloneCloudImage];
-export const updating = [replaceDisk, eachNode, buildingTag];
+export const updating = [replaceDisk, buildingTag];

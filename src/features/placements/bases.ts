@@ -87,7 +87,6 @@ export function findBaseRequirement(
     isRequested: () => true,
     hasYielded: () => false,
     sameNames: [],
-    localStandIns: [],
   });
   if (requirement.exclusion?.code === 'EXCLUDED_NODE')
     return {

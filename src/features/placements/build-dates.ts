@@ -3,13 +3,17 @@
  * the same build, and which is the newest. The dates do not affect `current-original.ts`. Everything here is pure.
  */
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
+import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
 import type { TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import type { SnapshotTemplate } from './snapshot.ts';
 
 interface Original {
   readonly vmid: number;
-  readonly profile: Pick<TemplateProfile, 'builtAt' | 'discoveredAt' | 'history'>;
+  readonly profile: Pick<
+    TemplateProfile,
+    'builtAt' | 'discoveredAt' | 'history' | 'previousScanAt' | 'convertedAt'
+  >;
 }
 
 /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded, as in `init`. */
@@ -33,12 +37,29 @@ export function dateOriginal(
   return builtAt !== undefined && discoveredAt <= firstScanAt ? builtAt : discoveredAt;
 }
 
-/** Returns a comparator that sorts the newest first, then the lowest VMID. A restored backup may be old, and comes last. */
+/**
+ * Like `dateOriginal`, but does not take the discovery of an original that may be much older for its date. Returns
+ * undefined if such an original has no `ctime`, like a container from before Proxmox VE 9.2.33.
+ */
+export function findKnownDate(
+  { profile }: Pick<Original, 'profile'>,
+  firstScanAt = Infinity,
+): number | undefined {
+  const { builtAt, discoveredAt, history } = profile;
+  if (discoveredAt <= firstScanAt || history === 'RESTORED') return builtAt;
+  return history === 'UNKNOWN' && builtAt === undefined ? undefined : discoveredAt;
+}
+
+/**
+ * Returns a comparator that sorts the newest first, then the lowest VMID. An unknown date counts as old. A restored
+ * backup may be old too, and comes last.
+ */
 export function byNewestBuild(firstScanAt: FirstScanAt): (a: Original, b: Original) => number {
   const isRestored = ({ profile }: Original) => Number(profile.history === 'RESTORED');
   return (a, b) =>
     isRestored(a) - isRestored(b) ||
-    dateOriginal(b, firstScanAt) - dateOriginal(a, firstScanAt) ||
+    (findKnownDate(b, firstScanAt) ?? 0) - (findKnownDate(a, firstScanAt) ?? 0) ||
+    compareDiscovery(b.profile, a.profile) ||
     a.vmid - b.vmid;
 }
 

@@ -4,6 +4,7 @@
  * The replicas of the current original hold the name, such as `deb-replica`. The replicas of the others yield it: they
  * are renamed to `namesake-<vmid>-deb`. Nothing is deleted. The choice is not stored, because those names record it.
  */
+import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
 import {
   findRebuild,
   findStandInBlocker,
@@ -29,6 +30,8 @@ export interface Namesake extends StandInCandidate {
   readonly hasYielded: boolean;
   /** Whether the original was imported, so that `discoveredAt` comes from the legacy application. */
   readonly isImported?: boolean;
+  /** If set, the namesakes that were discovered from then until `discoveredAt` are the same build. */
+  readonly sameBuildSince?: number;
 }
 
 /**
@@ -39,8 +42,6 @@ export interface Namesake extends StandInCandidate {
  * - CONTESTED: the candidates are in different pools, so none is current.
  */
 export type Standing = 'CURRENT' | 'DISPLACED' | 'OTHER_POOL' | 'CONTESTED';
-
-const manualCopyWindowMs = 12 * 3_600_000;
 
 /**
  * Returns the current original, which may be missing, or undefined if the name is contested or has no candidate.
@@ -117,17 +118,21 @@ function displaces(item: Namesake, other: Namesake): boolean {
 
 /**
  * Returns whether two originals appear to be manual copies of one template: they are interchangeable, are on different
- * nodes, and were either discovered within twelve hours of each other or both imported.
+ * nodes, and count as the same build.
  */
 function areManualCopies(a: Namesake, b: Namesake): boolean {
   if (a.node === null || b.node === null || a.node === b.node) return false;
   if (a.history === 'RECOVERED' || b.history === 'RECOVERED') return false;
   if (wasDisplacedBy(a, b) || wasDisplacedBy(b, a)) return false;
-  const isClose = Math.abs(a.discoveredAt - b.discoveredAt) <= manualCopyWindowMs;
+  return isSameBuild(a, b) && canStandInWithinPool(a, b) && canStandInWithinPool(b, a);
+}
+
+/** Two originals count as the same build if nothing shows which came first, or if their records say so. */
+function isSameBuild(a: Namesake, b: Namesake): boolean {
+  const covers = ({ sameBuildSince = Infinity, discoveredAt }: Namesake, other: Namesake) =>
+    sameBuildSince <= other.discoveredAt && other.discoveredAt <= discoveredAt;
   return (
-    (isClose || Boolean(a.isImported && b.isImported)) &&
-    canStandInWithinPool(a, b) &&
-    canStandInWithinPool(b, a)
+    compareDiscovery(a, b) === 0 || Boolean(a.isImported && b.isImported) || covers(a, b) || covers(b, a)
   );
 }
 
@@ -154,7 +159,7 @@ function byPrecedence(a: Namesake, b: Namesake): number {
   return (
     Number(mayBeOld(a)) - Number(mayBeOld(b)) ||
     Number(a.clusterId !== undefined) - Number(b.clusterId !== undefined) ||
-    b.discoveredAt - a.discoveredAt ||
+    compareDiscovery(b, a) ||
     (b.builtAt ?? 0) - (a.builtAt ?? 0) ||
     a.vmid - b.vmid
   );

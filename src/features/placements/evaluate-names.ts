@@ -38,7 +38,7 @@ interface PlacedOriginal extends SnapshotTemplate {
 interface NameFacts extends ReturnType<typeof findYieldingCopies> {
   readonly aliases: readonly ClusterAlias[];
   readonly originals: readonly PlacedOriginal[];
-  /** The IDs of the copies whose update or replacement is running or about to start. */
+  /** The IDs of the copies whose update or replacement is running or about to start, and waits for no lock. */
   readonly updating: ReadonlySet<number>;
 }
 

@@ -21,6 +21,7 @@ import { evaluateBases, nameBaseCopies, type EvaluatedBase } from './evaluate-ba
 import { evaluateNames, type NameEvaluation } from './evaluate-names.ts';
 import { indexNameUses, type NameUse } from './name-uses.ts';
 import { findCreator } from './names.ts';
+import { listCopiesAwaitingLock } from './older-images.ts';
 import { listUpdatingCopies } from './placement-lists.ts';
 import { computePlacement, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
@@ -33,7 +34,7 @@ import {
   type RequiredOriginal,
 } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-import { groupSameNames, listLocalStandIns } from './same-names.ts';
+import { groupSameNames } from './same-names.ts';
 import { findYieldingCopies, groupNamesakes, listBaseReplicas, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
@@ -179,8 +180,9 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   ]);
   const bases = evaluateBases(cluster, { revoked: catalog.revoked, blockers });
   const updating = listUpdatingCopies(cluster, [...originals, ...bases], catalog.links);
+  const keepingNames = updating.difference(new Set(listCopiesAwaitingLock([...originals, ...bases])));
   const yields = findYieldingCopies(sharedNames, originals);
-  const names = evaluateNames(cluster, catalog, { aliases, originals, updating, ...yields });
+  const names = evaluateNames(cluster, catalog, { aliases, originals, updating: keepingNames, ...yields });
   const orphans = templates.filter(({ state, isClassTemplate }) => state === 'ORPHANED' && !isClassTemplate);
   const storageNames = [
     ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
@@ -211,7 +213,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
     aliases,
     ...names,
-    names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, updating))]),
+    names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, keepingNames))]),
     sharedNames,
     nameUses: indexNameUses(allNames, templates, names.names),
     yieldingNodes: yields.yieldingNodes,
@@ -368,12 +370,7 @@ function evaluateOriginals(
     const hasYielded = (vmid: number, node: string) =>
       facts.replicas.get(`${vmid} ${node} false`)?.some(({ name }) => hasYieldedName(name, row.name)) ??
       false;
-    const ownContext = {
-      ...context,
-      sameNames,
-      hasYielded,
-      localStandIns: listLocalStandIns(original, all, policy),
-    };
+    const ownContext = { ...context, sameNames, hasYielded };
     const { steps: ownSteps, failures: ownFailures } = selectOwnSteps(row, {
       steps: stepMap.get(row.vmid),
       failures: failureMap.get(row.vmid),
@@ -464,9 +461,9 @@ function listUnneededReplicas(
       .flatMap((vmid) => byVmid.get(vmid) ?? [])
       .filter((row) => row.node === node)
       .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
-    const { integrity, demand, standing, placements, mergedWith } = original;
+    const { integrity, demand, standing, placements } = original;
     const { servedBy, exclusion } = placements.find((placement) => placement.node === node) ?? {};
-    const isServedByCopy = standing === 'CURRENT' && mergedWith.some((vmid) => vmid === servedBy);
+    const isServedByCopy = standing === 'CURRENT' && servedBy !== undefined;
     const classes = classifyReplicas(replicas, {
       integrity,
       demand,

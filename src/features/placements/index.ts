@@ -10,6 +10,7 @@
  * Rules:
  * - `current-original.ts`: of several originals with one name, one is current. `shared-names.ts` gives its replicas the
  *   name, and calls the others' `namesake-<vmid>-<name>`.
+ * - `older-images.ts`: a node uses an older image under a name only while the newer one is on its way.
  * - `requirements.ts`: a node needs one copy of each original, unless an exclusion applies. If the original's
  *   version has several aliases, the node needs one copy per alias. Under `sameName: merge`, a node needs only one
  *   of several originals that can stand in for each other (`same-names.ts`).
@@ -190,9 +191,11 @@ export {
   dateOriginal,
   describeSeparateBuilds,
   findSeparateBuilds,
+  findKnownDate,
   hasBuildDate,
 } from './build-dates.ts';
-export { groupMergedOriginals, groupSameNames, listLocalStandIns, toCandidate } from './same-names.ts';
+export { groupMergedOriginals, groupSameNames, toCandidate } from './same-names.ts';
+export { hasHadCurrentImage, isCurrentImageHeldUp } from './older-images.ts';
 export { readServedTemplates, type ServedTemplate } from './served.ts';
 export type { SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';

@@ -44,7 +44,7 @@ export function listPlacements({
 
 /**
  * Lists the IDs of a cluster's outdated copies whose update or replacement is running or about to start. These
- * copies keep their names in the meantime.
+ * copies keep their names in the meantime, except as `older-images.ts` says.
  */
 export function listUpdatingCopies(
   { id: clusterId, isReplicating, templates }: Pick<ClusterSnapshot, 'id' | 'isReplicating' | 'templates'>,

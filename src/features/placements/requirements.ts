@@ -59,8 +59,6 @@ export interface RequirementContext {
   readonly sameNames: readonly RequiredOriginal[];
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
   readonly firstScanAt?: number;
-  /** See `listLocalStandIns`. */
-  readonly localStandIns: readonly ProfiledOriginal[];
 }
 
 export interface Requirement {
@@ -197,16 +195,16 @@ export function findDisplacement(
 }
 
 /**
- * Returns the original whose image a node uses: `original`, an original merged with it, or a local stand-in. Templates
- * that the node already has are preferred, so that a new manual copy or an outage does not cause a duplicate replica.
+ * Returns the original whose image a node uses: `original`, or an original merged with it. Templates that the node
+ * already has are preferred, so that a new manual copy or an outage does not cause a duplicate replica.
  */
 function findServingOriginal(
   original: RequiredOriginal,
   node: string,
   context: RequirementContext,
 ): ProfiledOriginal | undefined {
-  const { policy, sameNames, localStandIns, hasReplica, hasYielded } = context;
-  if (policy.sameName !== 'merge' || sameNames.length + localStandIns.length === 0) return original;
+  const { policy, sameNames, hasReplica, hasYielded } = context;
+  if (policy.sameName !== 'merge' || sameNames.length === 0) return original;
   const equivalents = [original, ...sameNames]
     .filter(({ withdrawal }) => !withdrawal)
     .sort(bySourcePreference);
@@ -216,12 +214,7 @@ function findServingOriginal(
     (source) =>
       hasReplica(source.vmid, node) && !onNode.some((item) => canReplaceReplica(item, source, policy)),
   );
-  const [present] = [
-    ...copied.filter(({ vmid }) => !hasYielded(vmid, node)),
-    ...onNode,
-    ...copied,
-    ...localStandIns.filter((item) => item.node === node),
-  ];
+  const [present] = [...copied.filter(({ vmid }) => !hasYielded(vmid, node)), ...onNode, ...copied];
   return present ?? chooseSource(selected, node, context);
 }
 

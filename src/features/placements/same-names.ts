@@ -89,20 +89,3 @@ export function groupMergedOriginals<Item extends Pick<ProfiledOriginal, 'name' 
     JSON.stringify([profile.kind, name, versionId ?? profile.pool]);
   return [...Map.groupBy(merged, toKey).values()];
 }
-
-/**
- * Lists the local stand-ins of a current original: displaced originals that their own nodes keep using, so that those
- * nodes need no replica. The most recently discovered comes first.
- */
-export function listLocalStandIns<Item extends ProfiledOriginal>(
-  original: Item,
-  originals: readonly Item[],
-  policy: ReplicationPolicy,
-): Item[] {
-  if (original.standing !== 'CURRENT') return [];
-  // A link copy belongs to Template Hub, so it gives up the name like a replica.
-  return originals
-    .filter(({ standing, profile }) => standing === 'DISPLACED' && profile.clusterId === undefined)
-    .filter((other) => canStandIn(other, original, policy))
-    .toSorted((a, b) => b.profile.discoveredAt - a.profile.discoveredAt);
-}

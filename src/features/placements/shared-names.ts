@@ -14,6 +14,7 @@ import {
   type Namesake,
   type Standing,
 } from './current-original.ts';
+import { isCurrentImageHeldUp } from './older-images.ts';
 import type { NodePlacement } from './placement.ts';
 import { formatReplicaName } from './policy/replica-name.ts';
 import { toCandidate } from './same-names.ts';
@@ -120,7 +121,7 @@ function describeOriginal(
   replicas: readonly SnapshotTemplate[],
   cluster: ClusterSnapshot,
 ): RecordedNamesake {
-  const { policy, missing, imported } = cluster;
+  const { policy, missing, imported, sameBuildSince } = cluster;
   const facts = describeReplicas(row, replicas, cluster);
   const isLinkCopy = getTemplateRole(row) === 'link-copy';
   const isShared = row.onSharedStorage === true && policy.sharedStorage === 'skip';
@@ -133,6 +134,7 @@ function describeOriginal(
     node: isLinkCopy || isAdoptedOriginal(row) ? null : row.node,
     missing: missing?.get(row.id),
     isImported: imported?.has(row.id),
+    sameBuildSince: sameBuildSince?.get(row.id),
     hasReplicas: facts.hasReplicas || isLinkCopy || isShared,
     // An adopted original holds the name itself, because an administrator chose it from the replicas.
     holdsName:
@@ -232,12 +234,12 @@ type FindPlacement = (vmid: number | undefined, node: string | null) => NodePlac
 
 /**
  * Returns whether an original's copies on a node must yield a shared name. Within a pool, a copy that has the name
- * keeps it until the node has the current image under that name.
+ * keeps it until the node has the current image under that name, or that image is held up.
  */
 function mustYield(
   { row, standing, replicas, nameHolders }: SharedName['namesakes'][number],
   node: string | null,
-  { namesakes, findPlacement }: SharedName & { findPlacement: FindPlacement },
+  { current, namesakes, findPlacement }: SharedName & { findPlacement: FindPlacement },
 ): boolean {
   const isOnNode = (template: SnapshotTemplate | undefined) => template?.node === node;
   const hasName = nameHolders.some(isOnNode) || (isOnNode(row) && row?.assignedName === null);
@@ -248,6 +250,10 @@ function mustYield(
     return placement.original || placement.status === 'SHARED' || other.nameHolders.some(isOnNode);
   });
   if (standing === 'OTHER_POOL') return true;
+  const currentPlacements = namesakes.flatMap((other) =>
+    other.standing === 'CURRENT' ? (findPlacement(other.row?.vmid, node) ?? []) : [],
+  );
+  if (standing === 'DISPLACED' && isCurrentImageHeldUp(current, currentPlacements)) return true;
   if (standing === 'DISPLACED' || standing === 'CONTESTED') return !hasName || holder !== undefined;
   // If a node has replicas of several merged originals, only the replica that the node uses gets the name.
   const isSpare = replicas.some(isOnNode) && findPlacement(row?.vmid, node)?.servedBy !== undefined;

@@ -153,6 +153,8 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly deleted?: readonly (SnapshotTemplate & { readonly profile: TemplateProfile })[];
   /** The IDs of the originals that were imported rather than discovered. */
   readonly imported?: ReadonlySet<number>;
+  /** `Template.sameBuildSince` in epoch milliseconds, by template ID. */
+  readonly sameBuildSince?: ReadonlyMap<number, number | undefined>;
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
   readonly firstScanAt?: number;
   /** When the next waiting period ends, in epoch milliseconds. */
@@ -355,7 +357,13 @@ function readProfiledRows(prisma: Database, clusterIds: readonly string[], now: 
         { ...whereRole.original, missingSince: { gt: new Date(now - waitingPeriodMs) } },
       ],
     },
-    select: { ...templateColumns, ...profileColumns, orphanedAt: true, missingSince: true },
+    select: {
+      ...templateColumns,
+      ...profileColumns,
+      orphanedAt: true,
+      missingSince: true,
+      sameBuildSince: true,
+    },
     orderBy: { id: 'asc' },
   });
 }
@@ -363,7 +371,7 @@ function readProfiledRows(prisma: Database, clusterIds: readonly string[], now: 
 function describeProfiledRows(
   rows: Awaited<ReturnType<typeof readProfiledRows>>,
   now: number,
-): Pick<ClusterSnapshot, 'profiles' | 'missing' | 'deleted' | 'imported' | 'changesAt'> {
+): Pick<ClusterSnapshot, 'profiles' | 'missing' | 'deleted' | 'imported' | 'sameBuildSince' | 'changesAt'> {
   const losses = rows.flatMap((row) => {
     const since = row.missingSince ?? row.orphanedAt;
     return since
@@ -378,6 +386,7 @@ function describeProfiledRows(
       row.state === 'MISSING' ? { ...row, profile: readProfile(row) } : [],
     ),
     imported: new Set(rows.flatMap(({ id, discoveredAt }) => (discoveredAt === null ? id : []))),
+    sameBuildSince: new Map(rows.map((row) => [row.id, row.sameBuildSince?.getTime()])),
     changesAt: waiting.reduce((next, { endsAt }) => Math.min(next, endsAt), Infinity),
   };
 }

@@ -7,6 +7,7 @@ import { waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import type { Database } from '../../store/database.ts';
 import {
   dateOriginal,
+  findKnownDate,
   isJustDeleted,
   listLinkCopies,
   listNameDifferences,
@@ -97,8 +98,10 @@ function describeRivals(
   facts: LinkFacts,
 ) {
   const { from, to } = facts;
-  const madeAt = Math.max(...originals.map((row) => dateImage({ row, profile: row.profile }, from)));
-  const mayBeAsNew = (use: NameUse) => rivals.includes(use) && madeAt - dateImage(use, to) <= waitingPeriodMs;
+  const madeAt = Math.max(...originals.map((row) => dateImage(row, dateOriginal(row, from.firstScanAt))));
+  const mayBeAsNew = (use: NameUse) =>
+    rivals.includes(use) &&
+    madeAt - dateImage(use.row, findKnownDate(use, to.firstScanAt)) <= waitingPeriodMs;
   const isWaiting = rivals.every(isJustDeleted);
   const isNote = isWaiting || (holders.length > 0 && holders.every(mayBeAsNew));
   const [first] = rivals;
@@ -121,9 +124,9 @@ function describeRivals(
   } as const;
 }
 
-/** Returns when an image was made, or last changed in place, in epoch milliseconds. */
-function dateImage(use: Pick<NameUse, 'row' | 'profile'>, { firstScanAt }: LinkedClusters['to']): number {
-  return Math.max(dateOriginal(use, firstScanAt), use.row?.reopenedAt?.getTime() ?? 0);
+/** Returns when an image was last changed in place, or else when it was made. An unknown date counts as old. */
+function dateImage(row: NameUse['row'], madeAt = 0): number {
+  return Math.max(madeAt, row?.reopenedAt?.getTime() ?? 0);
 }
 
 /** Says how the target gives up a name. A copy from another link gets its name from that link's source. */

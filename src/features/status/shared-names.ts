@@ -3,7 +3,7 @@ import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep, type Remedy } from '../../domain/remedy.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
-import { isWaitingSince } from '../../inventory/waiting-period.ts';
+import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import {
   isAvailable,
@@ -29,7 +29,7 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
     .flatMap(({ current }) => (current?.missing ? current.replicas : []));
   const images = await readImagesOf(store.prisma, orphans);
   return clusters.flatMap((cluster) => [
-    ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster, clock.now())),
+    ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster)),
     ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
     ...cluster.sharedNames.flatMap((shared) => describePools(shared, images, evaluation) ?? []),
     ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
@@ -37,18 +37,15 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
 };
 
 /** Nobody is asked to give up an original while the current one is missing, damaged or excluded. */
-function listDisplaced(
-  { current, namesakes }: SharedName,
-  { originals }: ClusterEvaluation,
-  now: number,
-): Problem[] {
+function listDisplaced({ current, namesakes }: SharedName, { originals }: ClusterEvaluation): Problem[] {
   const winner = originals.find(({ id }) => id === current?.row?.id);
   if (!winner || !current || !isAvailable(current)) return [];
-  return namesakes.filter(isAvailable).flatMap(({ row, standing, discoveredAt, replicas }) => {
+  return namesakes.filter(isAvailable).flatMap((namesake) => {
+    const { row, standing, replicas } = namesake;
     if (!row || standing !== 'DISPLACED') return [];
     const remedies = [createRenameRemedy(row), createDeleteRemedy(`Delete ${row.vmid}`, [row])];
     const isOverruled = isBackup(row) && isAdoptedOriginal(winner);
-    if (isOverruled || discoveredAt > current.discoveredAt) {
+    if (isOverruled || compareDiscovery(namesake, current) > 0) {
       const doubt = isBackup(row)
         ? 'was restored from a backup'
         : 'has fewer disks, or is not known to be a newer build';
@@ -57,21 +54,15 @@ function listDisplaced(
     }
     // The source cluster reports the original of a link copy.
     if (row.sourceClusterId !== null) return [];
-    const servesNode = winner.placements.some(({ servedBy }) => servedBy === row.vmid);
-    const effect = servesNode
-      ? `${row.node} still clones the older image until it is rebuilt, renamed or deleted`
-      : 'Lookups by name no longer return it, but a tool that searches Proxmox may';
-    const summary = `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${effect}`;
+    const summary = `${formatGuest(row)} has given way to ${formatGuest(winner)}. Lookups by name no longer return it, but a tool that searches Proxmox may`;
     const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
-    // Someone may be building on each node in turn.
-    const isWaiting = isWaitingSince(current.discoveredAt, now);
     // Displacement by a link copy is always a warning, because nobody in this cluster made the newer template.
     const isUnchosen = winner.sourceClusterId !== null;
     return createProblem(row, {
       ...conflict,
       code: 'SAME_NAME_OLDER',
       title: 'Older original',
-      severity: isUnchosen || (servesNode && !isWaiting) ? 'WARNING' : 'INFO',
+      severity: isUnchosen ? 'WARNING' : 'INFO',
       summary,
       message: `${summary}. ${fallback}`,
       remedies,

@@ -23,6 +23,10 @@ const profileSchema = z.object({
   storages: z.array(z.string()).readonly().optional(),
   /** When a scan first found the template, in epoch milliseconds. */
   discoveredAt: z.number(),
+  /** When the scan before that one ended. Undefined if there was none. */
+  previousScanAt: z.number().optional(),
+  /** When the task started that made it a template, if that is known. */
+  convertedAt: z.number().optional(),
   /**
    * The `ctime` in its configuration, in epoch milliseconds. A clone inherits it from its source (`clone_vm` in
    * qemu-server), and containers have none.
@@ -59,6 +63,8 @@ export const profileColumns = {
   storageNames: true,
   createdAt: true,
   discoveredAt: true,
+  previousScanAt: true,
+  convertedAt: true,
   builtAt: true,
   history: true,
   generation: true,
@@ -94,6 +100,8 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     dataDisks: row.dataDisks ?? 1,
     storages: row.storageNames ? splitNames(row.storageNames) : undefined,
     discoveredAt: (row.discoveredAt ?? row.createdAt)?.getTime() ?? 0,
+    previousScanAt: row.previousScanAt?.getTime(),
+    convertedAt: row.convertedAt?.getTime(),
     builtAt: row.builtAt?.getTime(),
     history: row.history ?? 'UNKNOWN',
     generation: row.generation ?? undefined,
@@ -102,7 +110,7 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
 
 export type ProfiledTemplate = Pick<
   ObservedTemplate,
-  'vmid' | 'name' | 'details' | 'history' | 'mayBeBackup'
+  'vmid' | 'name' | 'details' | 'history' | 'mayBeBackup' | 'previousScanAt' | 'convertedAt'
 > &
   Partial<Pick<ObservedTemplate, 'kind' | 'tags' | 'pool'>>;
 
@@ -126,6 +134,8 @@ export function toProfile(
     tags,
     pool,
     history: ownRow?.history ?? template.history ?? 'UNKNOWN',
+    ...(!ownRow && { previousScanAt: template.previousScanAt }),
+    ...(!ownRow?.history && { convertedAt: template.convertedAt }),
     ...(details && {
       dataDisks: details.disks.filter(isDataDisk).length,
       storages: listStorageNames(details.disks),

@@ -7,9 +7,10 @@
  * | --------------------------------------------- | ------------------------------------------------------------ |
  * | Stands in, and is newer                       | It replaces them, once a scan has found its disks            |
  * | Stands in for a lost original, may be older   | The nodes follow it, and removing the copies needs approval  |
- * | Stands in, and is not newer                   | It saves its node a new replica, and displaces no copy       |
+ * | Stands in, and is not newer                   | It displaces no copy                                         |
  * | Cannot stand in                               | None                                                         |
  */
+import { compareDiscovery, compareTimes } from './discovery-order.ts';
 import type { TemplateProfile } from './profile.ts';
 
 /** The properties by which families and policies select a template. */
@@ -93,7 +94,7 @@ export function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile
  * | It was recovered later                   | yes   | `template recover`                             |
  * | One of the profiles is an estimate       | no    | The database was lost                          |
  * | It is the same guest, changed in place   | yes   | Its disk was resized                           |
- * | It was not discovered later              | no    | Last year's `noble` is still on pve2           |
+ * | It is not later (`compareAge`)           | no    | Last year's `noble` is still on pve2           |
  * | It has a later `ctime`                   | yes   | `packer build -force`                          |
  * | It did not come straight from a backup   | yes   | A container, or a clone of an old cloud image  |
  * | Otherwise                                | no    | `qmrestore`, or the task history is unknown    |
@@ -102,8 +103,8 @@ export function isNewer(candidate: TemplateProfile, other: TemplateProfile): boo
   if (isRecoveredAfter(candidate, other)) return true;
   if (candidate.isEstimate || other.isEstimate) return false;
   if (isSameGuest(candidate, other)) return true;
-  if (compareDiscovery(candidate, other) <= 0) return false;
-  return compareBuildTimes(candidate, other) > 0 || candidate.history === 'CONVERTED';
+  if (compareAge(candidate, other) <= 0) return false;
+  return compareTimes(candidate.builtAt, other.builtAt) > 0 || candidate.history === 'CONVERTED';
 }
 
 /**
@@ -152,15 +153,13 @@ export function findAnyRebuild<Item extends StandInCandidate>(
 ): Item | undefined {
   return candidates
     .filter((item) => !isFromLink(item, lost))
-    .filter(
-      (item) => hasSameVmid(item, lost) || (item.name === lost.name && compareDiscovery(item, lost) > 0),
-    )
+    .filter((item) => hasSameVmid(item, lost) || (item.name === lost.name && compareAge(item, lost) > 0))
     .filter((item) => !findStandInBlocker(item, lost, shareFamily(item, lost, findFamily)))
     .toSorted(
       (a, b) =>
         Number(hasSameVmid(a, lost)) - Number(hasSameVmid(b, lost)) ||
         Number(isNewer(a, lost)) - Number(isNewer(b, lost)) ||
-        compareDiscovery(a, b) ||
+        compareAge(a, b) ||
         a.vmid - b.vmid,
     )
     .at(-1);
@@ -198,11 +197,7 @@ function hasSameVmid(a: TemplateProfile, b: TemplateProfile): boolean {
   return a.vmid === b.vmid && a.clusterId === b.clusterId;
 }
 
-/** Sorts the first discovered first. If one scan discovered both, as the first scan does, their `ctime` decides. */
-function compareDiscovery(a: TemplateProfile, b: TemplateProfile): number {
-  return a.discoveredAt === b.discoveredAt ? compareBuildTimes(a, b) : a.discoveredAt - b.discoveredAt;
-}
-
-function compareBuildTimes(a: TemplateProfile, b: TemplateProfile): number {
-  return a.builtAt === undefined || b.builtAt === undefined ? 0 : a.builtAt - b.builtAt;
+/** Sorts the oldest first. If nothing else tells two apart, as in the first scan, their `ctime` decides. */
+function compareAge(a: TemplateProfile, b: TemplateProfile): number {
+  return compareDiscovery(a, b) || compareTimes(a.builtAt, b.builtAt);
 }

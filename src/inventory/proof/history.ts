@@ -3,14 +3,18 @@ import type { TemplateHistory } from '../../../prisma/types.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import type { Database } from '../../store/database.ts';
 import { isSameBase } from '../lineage/profile.ts';
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { ProofContext } from './first-use.ts';
-import { decideHistory, readLifecycle } from './lifecycle.ts';
+import { decideHistory, findConversionTime, readLifecycle } from './lifecycle.ts';
 import type { EvidenceRow } from './rules.ts';
 
 type HistoryContext = Pick<ProofContext, 'store' | 'client' | 'signal'>;
+type History = Pick<ObservedTemplate, 'history' | 'convertedAt'>;
+
+const unknownHistory: History = { history: 'UNKNOWN' };
 
 /**
  * Sets `history` on the originals that are new or have other disks. It is read at once, because old tasks expire.
@@ -26,14 +30,17 @@ export async function addHistories(
   const { clusterId, templates } = observation;
   const unread = templates.filter((template) => needsHistory(template, rows.get(template.vmid)));
   if (unread.length === 0) return observation;
-  // The history matters only for a template that was discovered after another, so the first scan saves the requests.
-  const isFirstScan = (await context.store.prisma.template.count({ where: { clusterId } })) === 0;
-  const histories = new Map<number, TemplateHistory>();
+  const { prisma } = context.store;
+  const previousScanAt = await readPreviousScanTime(prisma, clusterId);
+  // The history matters only for a template that came after another, so the first scan saves the requests.
+  const isFirstScan =
+    previousScanAt === undefined && (await prisma.template.count({ where: { clusterId } })) === 0;
+  const histories = new Map<number, History>();
   for (const [node, onNode] of Map.groupBy(unread, (template) => template.node)) {
     const isReadable = !isFirstScan && (await canListAllTasks(context, node));
     if (isReadable === undefined) continue;
     for (const template of onNode) {
-      const history = isReadable ? await readHistory(context, template, observation) : 'UNKNOWN';
+      const history = isReadable ? await readHistory(context, template, observation) : unknownHistory;
       // Further requests to the node would probably fail too, and each could take until its timeout.
       if (history === undefined) break;
       histories.set(template.vmid, history);
@@ -42,15 +49,26 @@ export async function addHistories(
   return {
     ...observation,
     templates: templates.map((template) => {
-      const history = histories.get(template.vmid);
+      const { history, convertedAt } = histories.get(template.vmid) ?? {};
       const row = rows.get(template.vmid);
       return {
         ...template,
         history,
+        convertedAt,
+        previousScanAt: needsHistory(template, row) ? previousScanAt : undefined,
         mayBeBackup: needsHistory(template, row) && mayBeBackup(template, row, history),
       };
     }),
   };
+}
+
+/** Scans that saw no guests, for lack of a connection or of privileges, do not count. */
+async function readPreviousScanTime(prisma: Database, id: string): Promise<number | undefined> {
+  const cluster = await prisma.cluster.findUnique({
+    where: { id },
+    select: { firstScanAt: true, lastScanAt: true },
+  });
+  return cluster?.firstScanAt ? cluster.lastScanAt?.getTime() : undefined;
 }
 
 function needsHistory(template: ObservedTemplate, row: EvidenceRow | undefined): boolean {
@@ -91,9 +109,9 @@ export async function canListAllTasks(
 }
 
 /** Reads whether a template was restored or converted. Returns undefined if a request fails. */
-async function readHistory(
-  ...request: Parameters<typeof readLifecycle>
-): Promise<TemplateHistory | undefined> {
+async function readHistory(...request: Parameters<typeof readLifecycle>): Promise<History | undefined> {
   const lifecycle = await readLifecycle(...request);
-  return lifecycle && decideHistory(lifecycle);
+  if (!lifecycle) return undefined;
+  const history = decideHistory(lifecycle);
+  return { history, convertedAt: history === 'CONVERTED' ? findConversionTime(lifecycle.tasks) : undefined };
 }

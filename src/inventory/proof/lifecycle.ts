@@ -67,6 +67,12 @@ export function endsWithRestore(tasks: readonly Task[]): boolean {
   return findLastChange(tasks) === 'restore';
 }
 
+/** Returns when the last creation or conversion started, in epoch milliseconds. */
+export function findConversionTime(tasks: readonly Task[]): number | undefined {
+  const task = listEvents(tasks).find(({ action }) => action === 'build');
+  return task && task.startTime * 1000;
+}
+
 function findLastChange(tasks: readonly Task[]) {
   return listEvents(tasks).find(({ action }) => action !== 'migrate')?.action;
 }
@@ -77,7 +83,7 @@ function listEvents(tasks: readonly Task[]) {
   return tasks
     .filter((task) => actions.has(task.type) && (task.running || hasSucceeded(task)))
     .toSorted((a, b) => b.startTime - a.startTime)
-    .map(({ node, type }) => ({ node, action: actions.get(type) }));
+    .map(({ node, type, startTime }) => ({ node, startTime, action: actions.get(type) }));
 }
 
 /** Returns the last thing that has happened to a VMID. */

@@ -113,27 +113,32 @@ export async function recordNodes(
         clusterId,
         name: node.name,
         unreadSince: new Date(observation.at),
-        ...toNodeColumns(node),
+        ...toNodeColumns(node, observation),
       })),
     });
   const observed = new Map(nodes.map((node) => [node.name, node]));
   for (const row of rows.values()) {
     const node = observed.get(row.name);
     if (!node) await database.node.delete({ where: { id: row.id } });
-    const data = node && findChangedColumns(row, toNodeColumns(node));
+    const data = node && findChangedColumns(row, toNodeColumns(node, observation));
     if (data) await database.node.update({ where: { id: row.id }, data });
   }
   return new Map([...rows.values()].map(({ name, unreadSince }) => [name, unreadSince]));
 }
 
-function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode) {
+function toNodeColumns(
+  { name, state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode,
+  { templates }: ClusterObservation,
+) {
+  const isRead =
+    state === 'ONLINE' && templates.every((template) => template.node !== name || template.isRead);
   return {
     state,
     version,
     cpus,
     memoryTotal: memoryTotal === undefined ? undefined : BigInt(Math.round(memoryTotal)),
     guests,
-    ...(state === 'ONLINE' && { unreadSince: null }),
+    ...(isRead && { unreadSince: null }),
     lastErrorCode: listed ? null : (failure?.code ?? null),
     lastErrorMessage: listed ? null : (failure?.message ?? null),
   };

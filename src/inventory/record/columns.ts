@@ -1,5 +1,6 @@
 import type { Class } from '../../../prisma/types.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
+import { isConvertedSincePreviousScan } from '../lineage/discovery-order.ts';
 import { isDataDisk, listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import { formatProfile, isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
@@ -23,6 +24,8 @@ export interface RowContext {
   /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
+  /** `Node.unreadSince` before this scan, by node name. */
+  unreadSince?: ReadonlyMap<string, Date | null>;
 }
 
 /** Converts a scanned template to column values. Omits unknown values so that stored values are kept. */
@@ -47,7 +50,8 @@ export function toTemplateColumns(
     pool: pool ?? null,
     imported: false,
     missingSince: null,
-    discoveredAt: isNew ? new Date(context.observation.at) : undefined,
+    ...(isNew && toDiscoveryColumns(template, row, context)),
+    convertedAt: isNew || !row?.history ? toDate(template.convertedAt) : undefined,
     history: (isNew ? undefined : row?.history) ?? template.history ?? null,
     // An image that was lost during a rebuild matters most once that rebuild has arrived.
     previousLostAt: isNew && !followsDeletion ? null : undefined,
@@ -62,6 +66,28 @@ export function toTemplateColumns(
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
   };
+}
+
+/**
+ * Dates a new template. What a node that was never read brings along is no newer than what the first scan found on the
+ * other nodes, unless it was converted since the previous scan.
+ */
+function toDiscoveryColumns(
+  template: ObservedTemplate,
+  row: TemplateRow | undefined,
+  { observation, unreadSince }: RowContext,
+) {
+  const backdated =
+    row || isConvertedSincePreviousScan(template) ? undefined : unreadSince?.get(template.node);
+  return {
+    discoveredAt: backdated ?? new Date(observation.at),
+    previousScanAt: backdated ? null : toDate(template.previousScanAt),
+    sameBuildSince: null,
+  };
+}
+
+function toDate(time: number | undefined): Date | null {
+  return time === undefined ? null : new Date(time);
 }
 
 /** A migration, a move and a new generation all give a template other volumes than the recorded ones. */

@@ -67,8 +67,6 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   hasLinks?: boolean;
   /** The VMIDs that a step has removed, with their rows, since the scan started. */
   removedVmids?: readonly number[];
-  /** `Node.unreadSince` before this scan, by node name. */
-  unreadSince?: ReadonlyMap<string, Date | null>;
 }
 
 /**
@@ -143,10 +141,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       ...toVerdictColumns(lineage.role === 'original' && !origin ? template.verdict : undefined),
       comparedSettings: toComparedSettings(template, scan, input.hasLinks),
     };
-    // What a node that was off brings along is no newer than what the first scan found on the other nodes.
-    const discoveredAt = input.unreadSince?.get(template.node) ?? columns.discoveredAt;
     if (row) updateRow(row, columns, { isReused: isVmidReused(row, template, findFamily), result });
-    else createRow(template, { ...columns, discoveredAt }, result);
+    else createRow(template, columns, result);
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findSeparateBuilds } from '../../../src/features/placements/build-dates.ts';
+import { findKnownDate, findSeparateBuilds } from '../../../src/features/placements/build-dates.ts';
 import type { TemplateProfile } from '../../../src/inventory/lineage/profile.ts';
 
 const minute = 60_000;
@@ -24,4 +24,14 @@ test.each([
 ])('the newest of separate builds, given %s', (_, profiles, expected) => {
   const originals = profiles.map((profile, index) => ({ vmid: 100 + index, profile }));
   expect(findSeparateBuilds(originals, 0)?.newest.vmid).toBe(expected);
+});
+
+test.each([
+  ['the first scan found it', { discoveredAt: 100, builtAt: 5, history: 'UNKNOWN' }, 5],
+  ['the first scan found it without a ctime', { discoveredAt: 100, history: 'UNKNOWN' }, undefined],
+  ['it was converted later', { discoveredAt: 200, builtAt: 5, history: 'CONVERTED' }, 200],
+  ['it was restored later', { discoveredAt: 200, builtAt: 5, history: 'RESTORED' }, 5],
+  ['it appeared later without a task or ctime', { discoveredAt: 200, history: 'UNKNOWN' }, undefined],
+] as const)('the known date of an original if %s', (_title, profile, expected) => {
+  expect(findKnownDate({ profile }, 100)).toBe(expected);
 });

@@ -5,8 +5,8 @@ import { openNamesakeSite, type NamesakeSite } from './support/namesake-site.ts'
 /** The image that each name gives on pve1, pve2 and pve3. */
 const meanings = {
   beside: ['new', 'new', 'new'],
-  elsewhere: ['new', 'old', 'new'],
-  forgotten: ['new', 'new', 'old'],
+  elsewhere: ['new', 'new', 'new'],
+  forgotten: ['new', 'new', 'new'],
   undone: ['good', 'good', 'good'],
   pools: ['ours', 'ours', 'ours'],
   manual: ['second', 'second', 'third'],

@@ -45,9 +45,9 @@ test('a lookup by VMID gives one image, and the list by name has every original'
   await site.setPool('tenant', [400]);
   await site.settle();
 
-  expect(await site.lookUp()).toEqual(['old', 'new', 'new']);
+  expect(await site.lookUp()).toEqual(['new', 'new', 'new']);
   expect(await readDistribution(site, 500)).toEqual({ pve1: 'old', pve3: 'old' });
-  expect(await readDistribution(site, 601)).toEqual({ pve2: 'new', pve3: 'new' });
+  expect(await readDistribution(site, 601)).toEqual({ pve1: 'new', pve2: 'new', pve3: 'new' });
   expect(await readDistribution(site, 400)).toEqual({ pve1: 'tenant', pve2: 'tenant', pve3: 'tenant' });
   expect(await listByName(site, 'web')).toEqual(expect.arrayContaining([400, 500, 600, 601]));
 });

@@ -28,7 +28,9 @@ const base: Namesake = {
 const named = { hasReplicas: true, holdsName: true };
 const yielded = { hasReplicas: true, hasYielded: true };
 const beside = { discoveredAt: hour };
-const soon = { node: 'pve2', discoveredAt: 12 * hour };
+const together = { node: 'pve2' };
+const soon = { node: 'pve2', discoveredAt: 1 };
+const afterDowntime = { discoveredAt: 3 * hour, previousScanAt: hour, convertedAt: 2 * hour };
 const later = { node: 'pve2', discoveredAt: 24 * hour };
 const deleted = { ...later, holdsName: true, missing: 'WAITING' } as const;
 const tenant = { pool: 'tenant' };
@@ -42,7 +44,52 @@ const neither: Standing[] = ['CONTESTED', 'CONTESTED'];
 test.each<[string, Partial<Namesake>[], Standing[]]>([
   ['a build beside the old one displaces it', [named, beside], second],
   ['so does a build on another node a day later', [named, later], second],
-  ['within twelve hours, it is a copy made by hand', [named, soon], both],
+  ['and one that the very next scan finds', [named, soon], second],
+  [
+    'what the first scan finds are copies made by hand',
+    [
+      { ...named, builtAt: 1 },
+      { ...together, builtAt: 2 },
+    ],
+    both,
+  ],
+  [
+    'in a later scan, the conversions decide, even against the ctime',
+    [
+      { ...afterDowntime, builtAt: 2 },
+      { ...afterDowntime, ...together, convertedAt: 2 * hour + 1000, builtAt: 1 },
+    ],
+    second,
+  ],
+  ['unless they are in the same second', [afterDowntime, { ...afterDowntime, ...together }], both],
+  [
+    'or both before the previous scan',
+    [
+      { ...afterDowntime, convertedAt: 1 },
+      { ...afterDowntime, ...together, convertedAt: 2 },
+    ],
+    both,
+  ],
+  [
+    'or one is unknown',
+    [afterDowntime, { ...afterDowntime, ...together, history: 'UNKNOWN', convertedAt: undefined }],
+    both,
+  ],
+  [
+    'a conversion beats a backup in the same scan',
+    [afterDowntime, { ...afterDowntime, ...together, history: 'RESTORED', convertedAt: undefined }],
+    first,
+  ],
+  [
+    'an earlier build that the scans had missed displaces nothing',
+    [
+      { ...afterDowntime, ...named },
+      { ...later, previousScanAt: 23 * hour, convertedAt: hour },
+    ],
+    first,
+  ],
+  ['originals stay one if a record says so', [named, { ...later, sameBuildSince: 0 }], both],
+  ['that record does not cover a later build', [{ ...named, sameBuildSince: -hour }, soon], second],
   [
     'imported originals are copies made by hand',
     [
@@ -51,8 +98,19 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
     ],
     both,
   ],
-  ['an adopted replica is no copy made by hand', [{ ...named, node: null }, soon], second],
-  ['a build displaces the copy on its node', [{}, { ...soon, ...named }, beside], ['DISPLACED', ...both]],
+  [
+    'an adopted replica is no copy made by hand',
+    [
+      { ...named, node: null, builtAt: 1 },
+      { ...together, builtAt: 2 },
+    ],
+    second,
+  ],
+  [
+    'a build displaces all copies made by hand',
+    [{}, { ...together, ...named }, beside],
+    ['DISPLACED', ...second],
+  ],
   ['a backup displaces nothing', [named, { ...later, history: 'RESTORED' }], first],
   ['not even where there are no replicas', [{}, { ...later, history: 'RESTORED' }], first],
   ['nor does a build with fewer disks', [{ ...named, dataDisks: 2 }, later], first],

@@ -46,20 +46,19 @@ test('a backup only delays the replicas and the transfer of a new template', asy
   expect(await site.lookUp('web', 'edge')).toEqual(['one']);
 });
 
-test('the old copies keep their names while a backup delays their replacement', async () => {
+test('the old replicas lose their names, without a warning, while a backup delays their replacement', async () => {
   const site = await openSite({ moreEdgeNodes: [] });
   await site.make(300, 'one');
   await site.settle();
-  const listNamed = () =>
-    site.listGuests().flatMap(({ name, vmid }) => (/^web(-replica)?$/.test(name) ? vmid : []));
-  const named = listNamed();
   await site.delete(300);
   await site.make(300, 'two');
   await site.startBackup();
   await site.hub.wait(30_000);
   await site.hub.mutate('scanCluster', { clusterId: 'edge' });
   expect(await site.watchHeadline(backupMs - 60_000)).toEqual(['PLANNED']);
-  expect(new Set(listNamed())).toEqual(new Set(named));
+  const named = site.listGuests().filter(({ name }) => /^web(-replica)?$/.test(name));
+  // A link copy serves until its transfer, whenever that is.
+  expect(named.map(({ node, image }) => `${node} ${image}`)).toEqual(['pve1 two', 'edge1 one']);
   await site.settle();
   expect(await site.lookUp()).toEqual(['two', 'two', 'two']);
   expect(await site.lookUp('web', 'edge')).toEqual(['two']);

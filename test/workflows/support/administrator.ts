@@ -157,6 +157,11 @@ export class Administrator {
     return this.#observer.add(copy);
   }
 
+  /** Records that people have adopted a replica as an original. */
+  noteAdoption(template: Template): Template {
+    return this.#observer.add(template);
+  }
+
   /** Converts a VM that has no disk, like a script that carries on after its download has failed. */
   async makeEmpty(chosen: Pick<NewTemplate, 'name' | 'vmid' | 'node'>): Promise<GuestAddress> {
     const { client, nodes, namePrefix, bridge } = this.lab;

@@ -31,19 +31,14 @@ async function findDuplicate(admin: Administrator, name: string): Promise<string
   return undefined;
 }
 
-/** Describes a node where GraphQL, REST or a name in Proxmox gives another image. `own` serve their nodes instead. */
-async function findOtherImage(
-  admin: Administrator,
-  meant: Template,
-  own: readonly Template[] = [],
-): Promise<string | undefined> {
+/** Describes a node where GraphQL, REST or a name in Proxmox gives another image. */
+async function findOtherImage(admin: Administrator, meant: Template): Promise<string | undefined> {
   const { lab } = admin;
-  const { name } = meant;
+  const { name, label } = meant;
   for (const cluster of listClusters(lab)) {
     const replicas = await listNamedReplicas(admin, cluster, name);
     const templates = await listTemplates(cluster);
     for (const node of cluster.nodes) {
-      const { label } = own.find((original) => original.node === node) ?? meant;
       const found = await lookUp(lab, cluster, node, name);
       if (found !== label)
         return `The lookup of ${name} on ${node} returns ${found ?? 'nothing'} instead of ${label}`;
@@ -72,15 +67,11 @@ async function waitAsPromised(
   }
 }
 
-/** Waits until a template's name gives its image on every node, except on those that keep an original of `own`. */
-export function expectName(
-  admin: Administrator,
-  meant: Template,
-  own: readonly Template[] = [],
-): Promise<void> {
+/** Waits until a template's name gives its image on every node. */
+export function expectName(admin: Administrator, meant: Template): Promise<void> {
   return waitAsPromised(
     admin,
-    async () => (await findOtherImage(admin, meant, own)) ?? findDuplicate(admin, meant.name),
+    async () => (await findOtherImage(admin, meant)) ?? findDuplicate(admin, meant.name),
   );
 }
 

@@ -57,11 +57,9 @@ export function listSubstituteIds(
   { originals }: ClusterEvaluation,
   { original, instances }: Distribution,
 ): number[] {
-  const { placements = [], mergedWith = [] } = originals.find(({ id }) => id === original.id) ?? {};
+  const { placements = [] } = originals.find(({ id }) => id === original.id) ?? {};
   return placements.flatMap(({ node, servedBy }) => {
-    // A displaced original may serve its node too, but it holds another image.
-    if (!mergedWith.some((vmid) => vmid === servedBy) || instances.some((instance) => instance.node === node))
-      return [];
+    if (servedBy === undefined || instances.some((instance) => instance.node === node)) return [];
     const namesake = originals.find(({ vmid }) => vmid === servedBy);
     return namesake?.placements.find((placement) => placement.node === node)?.templateId ?? [];
   });

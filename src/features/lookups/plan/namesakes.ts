@@ -3,7 +3,12 @@ import type { Template } from '../../../../prisma/types.ts';
 import { isUnscannedLinkCopy } from '../../../domain/template-role.ts';
 import { readLostName, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { getBuildKey, type Build } from '../../../inventory/revocations.ts';
-import type { ClusterEvaluation, EvaluatedOriginal } from '../../placements/index.ts';
+import {
+  hasHadCurrentImage,
+  isCurrentImageHeldUp,
+  type ClusterEvaluation,
+  type EvaluatedOriginal,
+} from '../../placements/index.ts';
 import type { ServableTemplate } from './types.ts';
 
 /** Returns the VMID of a replica's original, if it is known, or else the template's own VMID. */
@@ -43,7 +48,7 @@ export function countNamesakes(name: string, rows: readonly NamesakeRow[]): numb
 
 /**
  * Lists the IDs of the originals and replicas that a lookup by name must skip. Displaced originals are skipped once the
- * node can use the current original or has a local stand-in. The local stand-in itself is not skipped.
+ * node can use the current original, or if the copy of that is held up.
  *
  * @param node - If omitted, all displaced originals are skipped.
  */
@@ -59,17 +64,18 @@ export function listSkippedIds(
       const current = rows.flatMap(({ standing, placements }) =>
         standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
       );
-      const isLocalStandIn = (vmid: number | undefined) =>
-        current.some(({ servedBy }) => servedBy && servedBy === vmid);
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
-      const localStandIn = displaced.find(({ row }) => isLocalStandIn(row?.vmid));
-      const isServed = !node || localStandIn !== undefined || current.some(({ isUsable }) => isUsable);
+      const hasWaitEnded =
+        !node ||
+        current.some(({ isUsable }) => isUsable) ||
+        isCurrentImageHeldUp(meant, current) ||
+        hasHadCurrentImage(meant, node);
       // While the replicas of a deleted local original hold its name, lookups must not fall back to a link copy.
       const isKept = ({ clusterId }: { clusterId?: string }) =>
         clusterId !== undefined && meant?.missing && meant.holdsName && meant.clusterId === undefined;
       const others = [
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
-        ...displaced.filter((item) => (isServed && item !== localStandIn) || isKept(item)),
+        ...displaced.filter((item) => hasWaitEnded || isKept(item)),
       ].flatMap(({ row, replicas }) => [row, ...replicas]);
       // A contested original is used only on its own node, even if it is on shared storage.
       const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);

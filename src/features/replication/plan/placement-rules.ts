@@ -15,7 +15,6 @@ import {
   findSharedStorages,
   groupMergedOriginals,
   isUpToDate,
-  listLocalStandIns,
   outdatedKept,
   permitsUpdate,
   type RequiredOriginal,
@@ -156,7 +155,6 @@ function toRequirementInput(
           .get(formatPlacementKey(vmid, target))
           ?.some(({ name }) => hasYieldedName(name, source.name)) ?? false,
       requestedVmids: input.request?.vmids ?? input.request?.places?.map(({ vmid }) => vmid),
-      localStandIns: listLocalStandIns(source, model.sources, input.policy),
       isOnline: (name) => isOnline(model, name),
       canCopy: (vmid, target) => canCopy(vmid, target, { input, model }),
       sameNames: model.listSameNames(source).map((other) => toRequiredOriginal(other, input)),

@@ -59,7 +59,7 @@ const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRu
   values: {
     separate: 'Treat originals with the same name as distinct templates, and replicate each to every node.',
     merge:
-      'Give each name one current original: a newer build in the same pool displaces an older one. Originals that are found on different nodes within twelve hours count as copies of one template.',
+      'Give each name one current original: a newer build in the same pool displaces an older one. Originals that one scan finds on different nodes count as copies of one template, unless their conversion tasks since the previous scan show an order.',
   },
 });
 

@@ -36,17 +36,20 @@ test('other clusters with the VMID are named by ID or address', () => {
   expect(distribute(rows)).toMatchObject({ original: { id: 2 }, otherClusters: ['edge', 'old.test'] });
 });
 
+// An original whose generation is not its build ID is an adopted replica, which is never a copy made by hand.
 test.each([
-  ['a merged original', [200], [200], []],
-  ['a displaced original', [], [], []],
-  ['a merged original and a replica', [], [200], [template(102, { node: 'pve2' })]],
-])('a node with %s adds the substitutes %j', (_title, expected, mergedWith, instances) => {
+  ['a merged original', [200], 'build-2', []],
+  ['a displaced original', [], 'adopted', []],
+  ['a merged original and a replica', [], 'build-2', [template(102, { node: 'pve2' })]],
+])('a node with %s adds the substitutes %j', (_title, expected, generation, instances) => {
   const shared = { name: 'debian', versionId: null };
   const { cluster } = evaluate({
-    templates: [original(1, shared), original(2, { ...shared, node: 'pve2' })],
+    templates: [
+      original(1, { ...shared, generation: 'build-1' }),
+      original(2, { ...shared, generation, node: 'pve2' }),
+    ],
   });
-  const originals = cluster.originals.map((row) => ({ ...row, mergedWith }));
-  expect(
-    listSubstituteIds({ ...cluster, originals }, { original: template(100), instances, otherClusters: [] }),
-  ).toEqual(expected);
+  expect(listSubstituteIds(cluster, { original: template(100), instances, otherClusters: [] })).toEqual(
+    expected,
+  );
 });

@@ -46,7 +46,8 @@ function listNamesakeCauses(own: Made, clusters: LinkedClusters): Cause[] {
   const original = clusters.find(source, name);
   const affects: Cause['affects'] = (intent) => intent.origin !== undefined && intent.name === name;
   const mayBeAsNew = original !== undefined && own.sitting >= original.sitting;
-  const isWanted = mayBeAsNew && own.state === 'present';
+  // A backup's age is unknown, which justifies a warning.
+  const isWanted = mayBeAsNew && own.state === 'present' && !own.isRestored;
   // People have put a backup or an old template beside another image of that name.
   const isDuplicate = own.state === 'present' && own.rivals.length > 0;
   const differs = { codes: ['LINK_NAME_DIFFERS'], mentions: [name], affects };

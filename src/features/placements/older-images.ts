@@ -1,0 +1,48 @@
+/**
+ * Decides how long a node may go on using an older image under a name: only while the newer one is on its way. A lock on
+ * the original ends that wait, because nothing shows whether the backup that holds it will take minutes or days.
+ * Everything here is pure.
+ */
+import { isAvailable, type Namesake } from './current-original.ts';
+import { isSourceDelay, type NodePlacement } from './placement.ts';
+
+/** Lists the IDs of the outdated replicas whose update or replacement waits for a lock on their original. */
+export function listCopiesAwaitingLock(
+  sources: readonly { placements: readonly NodePlacement[] }[],
+): number[] {
+  return sources
+    .flatMap(({ placements }) => placements)
+    .filter(({ reasonCode }) => reasonCode === 'SOURCE_LOCKED')
+    .flatMap(({ missingReplica }) => missingReplica?.unusable?.id ?? []);
+}
+
+/**
+ * Returns whether a node has had the current image under the name. It does not go back to a displaced original while
+ * that image is rebuilt, or while its original's node is off.
+ */
+export function hasHadCurrentImage(
+  current: (Namesake & { readonly nameHolders: readonly { node: string | null }[] }) | undefined,
+  node: string,
+): boolean {
+  if (!current || current.missing === 'TIMED_OUT' || current.hasMissingDisk) return false;
+  return current.nameHolders.some((replica) => replica.node === node);
+}
+
+/**
+ * Returns whether a node must stop using displaced originals and their replicas, although it lacks the current image.
+ * They remain the fallback while the current original is deleted, damaged or excluded.
+ *
+ * @param placements - The placements on that node of the current original and its manual copies.
+ */
+export function isCurrentImageHeldUp(
+  current: Namesake | undefined,
+  placements: readonly NodePlacement[],
+): boolean {
+  if (!current || !isAvailable(current) || placements.some(({ isUsable }) => isUsable)) return false;
+  return placements.some(
+    ({ nodeState, reasonCode, missingReplica }) =>
+      nodeState === 'ONLINE' &&
+      reasonCode !== null &&
+      (reasonCode === 'EXCLUDED_NODE' || isSourceDelay(reasonCode) || missingReplica?.isBlocked),
+  );
+}
