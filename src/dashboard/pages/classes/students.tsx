@@ -153,8 +153,6 @@ const columns: readonly Column<Row>[] = [
       return <span class={`tag ${vmStateColors[state] ?? ''}`}>{nameVmState(state)}</span>;
     },
   },
-  // Errors and commands name a student by this number.
-  { name: 'Number', value: ({ role, number }) => (role === 'STUDENT' ? number : null), isNumeric: true },
   { name: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
   { name: 'VM', value: ({ name, node }) => (name && node ? `${name} on ${node}` : name), isMinor: true },
   {
