@@ -67,3 +67,14 @@ test('a template that is pending removal has no line, with or without a placemen
   const lines = listBaseLines(templates, { pendingRemovals: [{ vmid: 99 }, { vmid: 101 }] });
   expect(lines.map(({ vmid }) => vmid)).toEqual([100]);
 });
+
+test('the bases of two publications differ by their revision', () => {
+  const intact = { name: 'lab', node: 'pve1', state: 'PRESENT', integrity: 'VERIFIED', isBaseCopy: false };
+  const bases = [0, 1, 2].map((classRevision) => ({
+    ...intact,
+    vmid: 100 + classRevision,
+    classRevision,
+    placements: [],
+  }));
+  expect(listBaseLines(bases).map(({ name }) => name)).toEqual(['lab', 'lab, revision 1', 'lab, revision 2']);
+});
