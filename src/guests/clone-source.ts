@@ -27,6 +27,7 @@ import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { isMigration, preservesContent } from '../proxmox/tasks/task-types.ts';
 import { withoutUnusedDiskRemovals } from '../proxmox/tasks/unused-disks.ts';
 import { getSourceLookup } from './expected-address.ts';
+import { hasRecordedPassword, noticeFirewallEdit } from './inheritance.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from './inspection.ts';
 import { isPlannedTemplate } from './planned-guest.ts';
 import { digestContent } from './preconditions/content.ts';
@@ -253,7 +254,6 @@ async function isUnmodified(
       clusterId: step.clusterId,
       vmid: address.vmid,
       ...(step.kind === 'RECOVER' ? whereKeptCopy : { state, integrity: 'VERIFIED' }),
-      passwordChangedAt: null,
     },
   });
   if (row === null || wasCopyReopened(row)) return false;
@@ -265,9 +265,15 @@ async function isUnmodified(
   });
   const known = (creator && readCloneState(creator).result) ?? row;
   if (known.generation === null || !(await isPlannedTemplate(context, guest, known.generation))) return false;
-  // Proxmox masks the cloud-init password (`vm_config` in qemu-server), so only the digest of the whole configuration
-  // file reveals a change. A move changes that digest too, and is accepted as it would be by a scan.
-  const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
+  // A student's VM is not copied further, and a class has many.
+  if (step.kind !== 'CLASS_STUDENT' && (await noticeFirewallEdit(context, address, row)))
+    throw outdatedPlan(step, 'SOURCE_CHANGED', `The firewall of copy ${address.vmid} was found to be edited`);
+  // If the cloud-init password cannot be read, only the digest of the whole configuration file reveals a change. A move
+  // changes that digest too, and is accepted as it would be by a scan.
+  const hasSamePassword =
+    !('cipassword' in config.options) ||
+    known.configDigest === config.digest ||
+    (await hasRecordedPassword(context, address, row));
   return hasSamePassword || (await wasMovedSinceScan(context, guest, row)) === true;
 }
 

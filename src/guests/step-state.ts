@@ -223,6 +223,8 @@ const cloneStateSchema = z.object({
     .optional(),
   /** How many requests to start a transfer have timed out without a task being found for them. */
   timeouts: z.int().optional(),
+  /** The digests of the firewall and the password that a transfer sends (see `readSentValues`). */
+  sent: z.record(z.string(), z.string()).optional(),
   /** VMIDs of the sources from which this step failed to copy. */
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */

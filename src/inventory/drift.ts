@@ -2,10 +2,23 @@
  * Compares copies with their originals. A copy's baseline is a digest of the settings that it had when it last
  * matched its original. If a differing copy still matches its baseline, the original has changed (OUTDATED).
  * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
+ * `inheritance/` compares what the settings do not show.
  */
 import type { Template } from '../../prisma/types.ts';
 import { toSettingsWithoutBaseline } from './earlier-forms.ts';
 import { isExposed } from './exposure.ts';
+import {
+  adaptToCopy,
+  checkInheritance,
+  updateRecord,
+  type ExpectedInheritance,
+} from './inheritance/comparison.ts';
+import {
+  formatInheritance,
+  parseInheritance,
+  unknownInheritance,
+  type InheritanceRecord,
+} from './inheritance/values.ts';
 import { isCopiedDisk, isDataDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import { legacyToken } from './lineage/marker.ts';
@@ -21,21 +34,12 @@ import {
 
 type BaselineColumns = Pick<Template, 'settingsBaseline' | 'editDecision' | 'originalBaseline'>;
 
-export type DriftColumns = BaselineColumns & Pick<Template, 'visibleDigest' | 'passwordChangedAt'>;
+export type DriftColumns = BaselineColumns & Pick<Template, 'inheritance'>;
 
 /** The columns of a `Template` row that drift detection reads. */
 export type DriftRow = Partial<
   DriftColumns &
-    Pick<
-      Template,
-      | 'integrity'
-      | 'integrityCode'
-      | 'integrityDetail'
-      | 'buildId'
-      | 'configDigest'
-      | 'copiedAt'
-      | 'createdAt'
-    > &
+    Pick<Template, 'integrity' | 'integrityCode' | 'integrityDetail' | 'buildId' | 'copiedAt' | 'createdAt'> &
     Pick<
       Template,
       'node' | 'generation' | 'machineId' | 'storageNames' | 'diskBytes' | 'linkedClones' | 'diskCreatedAt'
@@ -55,14 +59,15 @@ export interface Drift {
   integrityDetail: string | null;
 }
 
-/** The settings and the disk keys that a copy should have. */
+/** What a copy should have: settings, disk keys and everything else that a clone inherits. */
 export interface Expectation {
   settings: Settings;
   disks: string[];
+  inheritance: ExpectedInheritance;
 }
 
 /** What a comparison needs to know about a copy. Its notes are reduced to the lines about its settings. */
-type ComparedCopy = Expectation & { description: string };
+type ComparedCopy = Omit<Expectation, 'inheritance'> & { description: string };
 
 export function toComparedCopy({ settings, disks, description }: TemplateDetails): ComparedCopy {
   const drives = disks.filter(isCopiedDisk).map(({ drive }) => drive);
@@ -88,7 +93,6 @@ export const freshCopyColumns = {
   integrityDetail: null,
   ...noBaseline,
   comparedSettings: null,
-  passwordChangedAt: null,
   configDigest: null,
   diskCreatedAt: null,
 } as const;
@@ -166,6 +170,14 @@ export function followsSource(vmid: number, { lineages }: DriftContext): boolean
 
 /** Returns a copy's expected settings and disks, or undefined if the original of its build cannot be read. */
 function findExpectation(vmid: number, context: DriftContext): Expectation | undefined {
+  const expected = describeSource(vmid, context);
+  if (!expected?.inheritance.isos.length) return expected;
+  const node = context.templatesByVmid.get(vmid)?.node;
+  const storages = context.observation?.storages.filter((storage) => storage.node === node);
+  return { ...expected, inheritance: { ...expected.inheritance, storages } };
+}
+
+function describeSource(vmid: number, context: DriftContext): Expectation | undefined {
   const { lineages, rows, templatesByVmid } = context;
   const { origin, sourceVmid = 0, sourceGeneration, sourceReused, baseCopy } = lineages.get(vmid) ?? {};
   if (baseCopy) return findBaseExpectation(vmid, baseCopy, context);
@@ -174,62 +186,54 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
     const copy = toLinkCopy(origin, templatesByVmid.get(vmid), row);
     const original = findLinkedOriginal(copy, context.observation?.originals);
     if (original?.integrity !== 'VERIFIED') return undefined;
-    return expectPassword(original.expected, original.passwordChangedAt, row);
+    return original.expected;
   }
   const source = templatesByVmid.get(sourceVmid);
   if (sourceReused || !source?.isRead || !source.details) return undefined;
   if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
   // If the source is a link copy that is itself drifted, edited or damaged, compare its replicas with the original in
   // the other cluster instead.
-  if (lineages.get(sourceVmid)?.origin && checkDrift(source, context))
-    return findExpectation(sourceVmid, context);
-  return describeExpectation(source.details, { source: rows.get(sourceVmid), copy: row });
+  if (lineages.get(sourceVmid)?.origin && checkDrift(source, context)) {
+    const expected = describeSource(sourceVmid, context);
+    return (
+      expected && passThroughLinkCopy(expected, toInheritanceRecord(source.details, rows.get(sourceVmid)))
+    );
+  }
+  return describeExpectation(source.details);
+}
+
+/** Returns what the replicas of a link copy should have. They share the changes that the transfer could not avoid. */
+export function passThroughLinkCopy(expected: Expectation, linkCopy: InheritanceRecord): Expectation {
+  return { ...expected, inheritance: adaptToCopy(expected.inheritance, linkCopy) };
 }
 
 /** Only a base with a standing order passes its later settings on to its copies. */
 function findBaseExpectation(
   vmid: number,
   { state, baseVmid = 0 }: NonNullable<Lineage['baseCopy']>,
-  { rows, templatesByVmid }: DriftContext,
+  { templatesByVmid }: DriftContext,
 ): Expectation | undefined {
   const base = templatesByVmid.get(baseVmid);
   const copy = templatesByVmid.get(vmid)?.details;
   if (state !== 'PRESENT' || !base?.isRead || !base.details || !copy) return undefined;
-  const expected = describeExpectation(base.details, { source: rows.get(baseVmid), copy: rows.get(vmid) });
+  const expected = describeExpectation(base.details);
   if (readBaselineNote(copy.description) !== undefined) return expected;
   return { ...expected, settings: toSettingsWithoutBaseline(expected.settings, copy) };
 }
 
 /** Derives the expected state of a copy from its source. */
-export function describeExpectation(
-  source: TemplateDetails,
-  rows: { source: DriftRow | undefined; copy: DriftRow | undefined },
-): Expectation {
-  return expectPassword(toComparedCopy(source), findPasswordChange(source, rows.source), rows.copy);
+export function describeExpectation(source: TemplateDetails): Expectation {
+  const { settings, disks } = toComparedCopy(source);
+  return { settings, disks, inheritance: source.inheritance ?? unknownInheritance };
 }
 
-/**
- * Returns the expected state of a copy, taking the cloud-init password into account. Passwords cannot be compared,
- * because Proxmox masks them (`vm_config` in qemu-server). If the copy was created before its source's password last
- * changed (`changedAt`), a dummy `cipassword` value is expected instead, so that the comparison reports a difference.
- */
-export function expectPassword({ settings, disks }: Expectation, changedAt: Date | null, copy?: DriftRow) {
-  const copiedAt = copy?.copiedAt ?? copy?.createdAt;
-  const hasOldPassword = changedAt !== null && copiedAt !== undefined && copiedAt < changedAt;
-  return { settings: hasOldPassword ? { ...settings, cipassword: 'changed' } : settings, disks };
-}
-
-/**
- * Returns when a change of the cloud-init password was last noticed. Proxmox masks the password (`vm_config` in
- * qemu-server), so the only evidence is a configuration file that changed although no visible option did.
- */
-function findPasswordChange(
-  { visibleDigest, digest, readAt }: TemplateDetails,
-  row: DriftRow = {},
-): Date | null {
-  if (visibleDigest === undefined) return null;
-  const isChanged = row.visibleDigest === visibleDigest && (row.configDigest ?? digest) !== digest;
-  return isChanged ? new Date(readAt) : (row.passwordChangedAt ?? null);
+/** Combines what a copy has now with its stored record, unless the row is that of an earlier guest with its VMID. */
+function toInheritanceRecord(copy: TemplateDetails, row: DriftRow | undefined): InheritanceRecord {
+  const isOwnRow = (row?.generation ?? copy.generation) === copy.generation || isSameMachine(copy, row);
+  return {
+    ...parseInheritance(isOwnRow ? row?.inheritance : null),
+    ...(copy.inheritance ?? unknownInheritance),
+  };
 }
 
 /** Returns a copy's problem, if any. Without `expected`, only changes to the copy itself can be detected. */
@@ -242,7 +246,10 @@ export function compareCopy(
     return { integrity: 'DISK_MISSING', integrityDetail: 'The copy no longer has the disks of its original' };
   const drift =
     checkVolumes(copy, row) ??
-    (expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row));
+    chooseDrift(
+      expected ? compareSettings(toComparedCopy(copy), row, expected) : checkBaseline(copy, row),
+      checkInheritance(toInheritanceRecord(copy, row), row, expected?.inheritance),
+    );
   if (row?.editDecision === 'ACCEPTING') return drift;
   const isMissing = drift?.integrity === 'DISK_MISSING';
   // This includes a guest without a machine ID, because a move would hide its plain disk (see `hasPlainDisk`).
@@ -253,6 +260,14 @@ export function compareCopy(
   // rather than as a replaced disk.
   if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
   return hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
+}
+
+/** A new copy also has the original's settings, but must not take the place of someone's edits. */
+export function chooseDrift(
+  ofSettings: Drift | undefined,
+  ofInheritance: Drift | undefined,
+): Drift | undefined {
+  return ofSettings && ofSettings.integrity !== 'OUTDATED' ? ofSettings : (ofInheritance ?? ofSettings);
 }
 
 /**
@@ -354,13 +369,11 @@ export function toDriftColumns(
 ): Partial<DriftColumns> {
   if (!details) return {};
   const row = context.rows.get(vmid);
-  return {
-    visibleDigest: details.visibleDigest ?? null,
-    passwordChangedAt: findPasswordChange(details, row),
-    ...(followsSource(vmid, context)
-      ? findNewBaseline(details, row, findExpectation(vmid, context))
-      : noBaseline),
-  };
+  if (!followsSource(vmid, context))
+    return { ...noBaseline, inheritance: formatInheritance(details.inheritance ?? unknownInheritance) };
+  const expected = findExpectation(vmid, context);
+  const record = updateRecord(toInheritanceRecord(details, row), row, expected?.inheritance);
+  return { ...findNewBaseline(details, row, expected), inheritance: formatInheritance(record) };
 }
 
 /** Returns the baseline to store after a comparison. */

@@ -130,7 +130,7 @@ async function digestStoredInputs(
   const { _count: count, _max: latest } = await prisma.template.aggregate({
     where: whereInCluster(cluster),
     _count: true,
-    _max: { lastVerifiedAt: true, reopenedAt: true, passwordChangedAt: true },
+    _max: { lastVerifiedAt: true, reopenedAt: true },
   });
   if (Object.values(latest).some((time) => Number(time) > at)) return undefined;
   const shared = await readRecordInputs(prisma, id);

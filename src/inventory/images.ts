@@ -45,7 +45,7 @@ export function isIntactCopy({ integrity }: Pick<TemplateRow, 'integrity'>): boo
 
 /** Returns whether the scans have found a copy unchanged, and with its marker. */
 export function isUnchangedCopy(copy: TemplateRow): boolean {
-  return isIntactCopy(copy) && !copy.hasLostMarker && !copy.passwordChangedAt && !wasCopyReopened(copy);
+  return isIntactCopy(copy) && !copy.hasLostMarker && !wasCopyReopened(copy);
 }
 
 /**

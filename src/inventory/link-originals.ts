@@ -8,6 +8,7 @@ import type { Database } from '../store/database.ts';
  * has read with the other cluster's rows.
  */
 import { preferRecordedBuild } from './earlier-forms.ts';
+import { parseInheritance } from './inheritance/values.ts';
 import { isBuildOf } from './lineage/build-ids.ts';
 import { mayHaveChangedSinceCopy, type CopyTimes } from './lineage/generation.ts';
 import type { RemoteOrigin } from './lineage/marker.ts';
@@ -77,7 +78,11 @@ export function indexOriginals(
       ...row,
       generations: generation === null ? generations : [generation, ...generations],
       isSelected: isSelectedByLink(templates, readProfile(row)),
-      expected: { settings: withBridges(settings, mapped), disks },
+      expected: {
+        settings: withBridges(settings, mapped),
+        disks,
+        inheritance: { ...parseInheritance(row.inheritance), isRemote: true },
+      },
     };
     index.set(`${clusterId} row ${vmid}`, original);
     if (row.state === 'MISSING') continue;

@@ -9,6 +9,7 @@ import type { GuestAccess } from '../proxmox/guest-access.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
+import type { Inheritance } from './inheritance/values.ts';
 import type { Marker } from './lineage/marker.ts';
 import type { Settings } from './settings.ts';
 import type { Verdict } from './trust/verdict.ts';
@@ -60,6 +61,8 @@ export interface ObservedStorage {
   written?: ReadonlyMap<string, number>;
   /** The number of the node's guests that have a disk on the storage. Set by `countGuests`. */
   guests?: number;
+  /** The storage's ISO images, with their sizes in bytes. Set by `addIsos` if a copy may lack one. */
+  isos?: { volume: string; size?: number }[];
 }
 
 /** A VM or container found by a scan. A field is undefined if its value is unknown. */
@@ -136,11 +139,8 @@ export interface TemplateDetails {
   settings: Settings;
   /** See `readEarlierBootOrders`. */
   earlierBootOrders?: string[];
-  /**
-   * Digest of all options as Proxmox shows them, with the cloud-init password masked. Set only if the template has such
-   * a password. If `digest` changes while this value does not, the password was changed.
-   */
-  visibleDigest?: string;
+  /** What clones inherit besides the disks and `settings`. Only a scan adds the firewall and the password. */
+  inheritance?: Inheritance;
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
   /** Whether the template supports linked clones, which requires all of its disks to be base volumes. */
@@ -151,7 +151,7 @@ export interface TemplateDetails {
   privileged?: boolean;
   /** A container's feature flags, such as `nesting=1`. */
   features?: string[];
-  /** The keys of a container's raw `lxc.*` lines. They are neither stored nor compared. */
+  /** The keys of a container's raw `lxc.*` lines. */
   rawLxcKeys?: string[];
   needs: HostRequirements;
   cores?: number;
@@ -214,8 +214,8 @@ export interface LinkedOriginal extends Template {
   generations: string[];
   /** Whether the link's `templates` setting selects the original. */
   isSelected: boolean;
-  /** The settings and disk keys that its copies have after the link's bridge mapping. */
-  expected: { settings: Settings; disks: string[] };
+  /** What its copies have after the link's bridge mapping. */
+  expected: { settings: Settings; disks: string[]; inheritance: Inheritance & { isRemote: true } };
 }
 
 /** An index for `findLinkedOriginal`. */

@@ -31,6 +31,12 @@ const trackedColumns = {
   integrityCode: true,
   diskCreatedAt: true,
   contentStamp: true,
+  isClassTemplate: true,
+  isBaseCopy: true,
+  sourceClusterId: true,
+  sourceVmid: true,
+  generation: true,
+  inheritance: true,
 } as const;
 
 /** Reads the templates whose existence a scan must check, which are all templates not marked MISSING. */

@@ -36,6 +36,8 @@ export const firstVersionWith = {
   cloudInitEditCheck: '9.2.21',
   /** Setting `cicustom` needs the snippets' storage, and `Datastore.AllocateSpace` on it (qemu-server 9.2.11). */
   snippetAccessCheck: '9.2.21',
+  /** The dumped user data masks the cloud-init password without `VM.Config.Cloudinit` (qemu-server 9.1.8). */
+  maskedPasswordDump: '9.1.8',
   /** Sending a VM with `cipassword` or `cicustom` to another cluster needs `VM.Config.Cloudinit` (qemu-server 9.2.13). */
   cloudInitTransferCheck: '9.2.23',
   /** The datacenter option `next-id` has the flags `enforce` and `unique`. */

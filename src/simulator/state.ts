@@ -27,7 +27,7 @@ export function describeCluster(cluster: Cluster) {
       running: guest.running,
       lock: guest.config.get('lock'),
       config: Object.fromEntries(guest.config),
-      firewall: guest.firewall,
+      ...(guest.firewall && { firewall: guest.firewall }),
     })),
     volumes: cluster.volumes.list().map((volume) => ({
       volid: describeVolume(volume),

@@ -98,7 +98,7 @@ test.each<[string, Change, { isLast: boolean; outOfReach?: number[] }]>([
   ['has outdated settings', { integrity: 'OUTDATED' }, { isLast: false }],
   ['is modified', modified, { isLast: true }],
   ['has lost its marker', { hasLostMarker: true }, { isLast: true }],
-  ['has another password', { passwordChangedAt: new Date(1) }, { isLast: true }],
+  ['has another password', { integrity: 'MODIFIED', integrityCode: 'NEEDS_NEW_COPY' }, { isLast: true }],
   ['is a legacy replica', { sourceGeneration: null }, { isLast: true }],
   ['is a class base', { isClassTemplate: true }, { isLast: true }],
   ['is damaged and offline', { ...damaged, node: 'off' }, { isLast: true }],

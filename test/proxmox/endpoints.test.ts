@@ -137,7 +137,7 @@ describe('the Proxmox client', () => {
     const { client } = createTestClient(async () => okResponse(config));
     const found = await getGuestConfig(client, ct);
     expect(found).toMatchObject({ name: 'web', template: true, memory: 512, tags: [], protection: false });
-    expect(found.rawLxcKeys).toEqual(['lxc.apparmor.profile']);
+    expect(found.rawLxcLines).toEqual(config.lxc);
     expect(Object.keys(found.options).filter((key) => key.startsWith('lxc'))).toEqual([]);
     expect(found.disks.map(({ drive, base }) => [drive, base])).toEqual([
       ['mp0', false],

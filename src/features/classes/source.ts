@@ -162,7 +162,6 @@ async function readSubstitute(
   const { vmid, node, name, generation } = original;
   if (generation === null) return undefined;
   const rows = selectCloneable(await findReplicas(database, original, generation), availability)
-    .filter((row) => row.passwordChangedAt === null)
     // A template that was temporarily a regular guest may have been modified.
     .filter((row) => !mayHaveChangedSinceCopy(original, row) && !wasCopyReopened(row));
   const candidates = await Promise.all(

@@ -4,6 +4,7 @@ import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { parseProperties } from '../../proxmox/guests/host-requirements.ts';
 import { verifyClone } from '../clone-source.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
+import { readSentValues } from '../inheritance.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '../step-state.ts';
 
@@ -56,7 +57,8 @@ export async function configurePhase(
       updateGuestConfig(client, address, { set: { boot: bootOrder }, signal }),
       'FORBIDDEN',
     );
-  const parameters = formatCloneState({ ...state, prepared: true });
+  const sent = step.kind === 'TRANSFER' ? await readSentValues(context, guest) : undefined;
+  const parameters = formatCloneState({ ...state, sent, prepared: true });
   const transition =
     address.node === step.targetNode && isCopiedOnce(step) ? skipMigration(step) : startMigration;
   return context.journal.writeStep(step, { ...transition, parameters, upid: null, attempts: 0 });

@@ -16,6 +16,7 @@ import {
 } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
+import { describeNewCopy } from '../inheritance.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
 
 /** Records a step's result in the transaction that marks the step DONE. Must be idempotent. */
@@ -82,6 +83,7 @@ export async function recordCreatedTemplate(
     sourceGeneration,
     buildId: await readCopiedBuildId(database, step),
     copiedAt: (await readCopyTime(database, step)) ?? now,
+    inheritance: await describeNewCopy(database, step),
   };
   const { cloneStorages } = readCloneState(step);
   await saveTemplate(database, step, { lineage, cloneStorages, now, kind: 'REPLICATED', detail });
@@ -112,6 +114,7 @@ export async function recordTransferredTemplate(database: Database, step: StepRo
     sourceGeneration: step.sourceGeneration,
     buildId: await readCopiedBuildId(database, step),
     copiedAt: step.startedAt ?? now,
+    inheritance: await describeNewCopy(database, step),
     // Without its original's pool and age, the copy could not take the name from the one that it replaces.
     sourceProfile: await readTransferredProfile(database, step, clusterId),
   };
@@ -169,7 +172,7 @@ interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
     | 'buildId'
     | 'copiedAt'
   > &
-    Partial<Pick<TemplateRow, 'sourceClusterId' | 'sourceProfile'>>;
+    Partial<Pick<TemplateRow, 'sourceClusterId' | 'sourceProfile' | 'inheritance'>>;
 }
 
 async function saveTemplate(
@@ -188,6 +191,7 @@ async function saveTemplate(
     isBaseCopy: isBaseCopyToken(step.token),
     sourceClusterId: null,
     sourceProfile: null,
+    inheritance: null,
     ...lineage,
     ...(cloneStorages && { cloneStorageNames: cloneStorages.join(',') }),
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.

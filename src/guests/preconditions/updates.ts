@@ -30,8 +30,11 @@ export function planUpdate({
 }: UpdateRequest): Omit<PlannedUpdate, 'basis'> | undefined {
   const { vmid, node, kind, name, details } = copy;
   const { generation } = details;
-  // The masked password may have changed together with the visible settings, and only cloning copies it.
-  if ('cipassword' in expected) return undefined;
+  // Only cloning copies a password. One that cannot be read may have changed together with the visible settings.
+  const hasKnownPasswords = [source, copy].every(
+    (template) => template.details.inheritance?.values['cipassword'],
+  );
+  if ('cipassword' in expected && !hasKnownPasswords) return undefined;
   const keys = listDifferences(details, expected);
   // Proxmox deletes `bootdisk` when a boot order is set (`update_vm_api` in qemu-server), so only a clone gets both.
   if (keys.includes('boot') && 'bootdisk' in expected) return undefined;

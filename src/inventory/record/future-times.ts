@@ -1,7 +1,7 @@
 import { isInFuture } from '../../lib/clock.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
-type Times = Partial<Record<'lastVerifiedAt' | 'reopenedAt' | 'passwordChangedAt', Date>>;
+type Times = Partial<Record<'lastVerifiedAt' | 'reopenedAt', Date>>;
 
 /**
  * Corrects the timestamps in a row that lie in the future because the server's clock was once ahead. They are moved
@@ -19,14 +19,11 @@ export function rewindFutureTimes(
 ): Times {
   const times: Times = {};
   if (!row.imported && isInFuture(Number(row.lastVerifiedAt), now)) times.lastVerifiedAt = new Date(at);
-  for (const column of ['reopenedAt', 'passwordChangedAt'] as const) {
-    const changedAt = Number(row[column]);
-    if (!isInFuture(changedAt, now)) continue;
-    const afterOlderCopies = rows
-      .filter(({ sourceVmid, state }) => sourceVmid === row.vmid && state !== 'MISSING')
-      .map(({ copiedAt, createdAt }) => (copiedAt ?? createdAt).getTime() + 1)
-      .filter((time) => time <= changedAt);
-    times[column] = new Date(Math.max(at, ...afterOlderCopies));
-  }
-  return times;
+  const changedAt = Number(row.reopenedAt);
+  if (!isInFuture(changedAt, now)) return times;
+  const afterOlderCopies = rows
+    .filter(({ sourceVmid, state }) => sourceVmid === row.vmid && state !== 'MISSING')
+    .map(({ copiedAt, createdAt }) => (copiedAt ?? createdAt).getTime() + 1)
+    .filter((time) => time <= changedAt);
+  return { ...times, reopenedAt: new Date(Math.max(at, ...afterOlderCopies)) };
 }

@@ -6,14 +6,17 @@ import { getTemplateRole } from '../../domain/template-role.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
 import {
+  chooseDrift,
   compareSettings,
-  expectPassword,
   findNewBaseline,
   hasDamagedDisk,
+  passThroughLinkCopy,
   toComparedCopy,
   type DriftContext,
   type Expectation,
 } from '../drift.ts';
+import { checkInheritance, updateRecord } from '../inheritance/comparison.ts';
+import { formatInheritance, parseInheritance } from '../inheritance/values.ts';
 import { untrustedOriginal } from '../integrity.ts';
 import { formatProfile, readProfile } from '../lineage/profile.ts';
 import type { FamilyLookup } from '../lineage/successors.ts';
@@ -102,27 +105,32 @@ function compareWithOriginal(row: TemplateRow, linkCopy: TemplateRow, original: 
   if (row.integrity === 'UNVERIFIED') return {};
   if (original.integrity === 'UNTRUSTED') return untrustedOriginal;
   if (original.integrity !== 'VERIFIED') return {};
-  const expected = expectPassword(original.expected, original.passwordChangedAt, linkCopy);
+  const { expected } = original;
   const compared = compareRow(linkCopy, expected);
   if (row === linkCopy) return compared;
   // Skip a replica of an earlier build. It never receives the current settings, so it would stay OUTDATED forever.
   if (row.state !== 'PRESENT') return {};
   // While the link copy is VERIFIED, its replicas are compared with it, including any edits that were accepted on it.
   // Otherwise, they are compared with the original.
+  const inheritance = parseInheritance(linkCopy.inheritance);
   if (compared.integrity !== 'VERIFIED' || linkCopy.comparedSettings === null)
-    return compareRow(row, expected);
+    return compareRow(row, passThroughLinkCopy(expected, inheritance));
   const served = parseComparedSettings(linkCopy.comparedSettings);
-  return compareRow(row, expectPassword(served, linkCopy.passwordChangedAt, row));
+  return compareRow(row, { ...served, inheritance });
 }
 
 function compareRow(row: TemplateRow, expected: Expectation): Columns {
   if (row.comparedSettings === null) return {};
   const copy = parseComparedSettings(row.comparedSettings);
+  const record = parseInheritance(row.inheritance);
   return {
     integrity: 'VERIFIED',
     integrityCode: null,
     integrityDetail: null,
-    ...compareSettings(copy, row, expected),
+    ...chooseDrift(compareSettings(copy, row, expected), checkInheritance(record, row, expected.inheritance)),
+    ...(row.inheritance !== null && {
+      inheritance: formatInheritance(updateRecord(record, row, expected.inheritance)),
+    }),
     ...findNewBaseline(copy, row, expected),
   };
 }
@@ -143,7 +151,7 @@ export async function recordLinkCopies(
     for (const { row, columns: data } of changes) {
       const { id, vmid, proxmoxName: name, node, state, integrity, comparedSettings, editDecision } = row;
       // Skip the row if a scan or step has changed it since it was read, because that change is based on newer data.
-      const where = { id, state, integrity, comparedSettings, editDecision };
+      const where = { id, state, integrity, comparedSettings, editDecision, inheritance: row.inheritance };
       const { count } = await template.updateMany({ where, data });
       if (count === 0) continue;
       for (const change of listStateChanges(row, data))

@@ -1,10 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Reason } from '../../domain/reason.ts';
-import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import { readNameNote, readRegularName } from '../assigned-name.ts';
+import { describeInheritance } from '../inheritance/values.ts';
 import {
   fingerprintGeneration,
   fingerprintIdentity,
@@ -17,8 +18,9 @@ import {
 import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
-import { digestSettings, readEarlierBootOrders, readSettings } from '../settings.ts';
+import { readEarlierBootOrders, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
+import { completeInheritance, type InheritanceOptions } from './inheritance.ts';
 import { isRereadDue, type ScanInterval } from './schedule.ts';
 
 /** The result of reading the configuration of a guest that may be a template. */
@@ -29,11 +31,11 @@ export interface GuestReadResult {
   failure?: Reason;
 }
 
-export interface GuestReadOptions {
-  client: ProxmoxClient;
+export interface GuestReadOptions extends InheritanceOptions {
   cache: TemplateCache;
   interval: ScanInterval;
-  signal?: AbortSignal;
+  /** Leaves out the firewalls and passwords. */
+  skipsInheritance?: boolean;
 }
 
 /** Limits concurrent reads per cluster so that other requests do not queue behind a whole scan. */
@@ -83,15 +85,26 @@ const mebibyte = 2 ** 20;
  */
 export async function readGuest(
   row: ListedGuest,
-  { client, cache, signal }: Omit<GuestReadOptions, 'interval'>,
+  options: Omit<GuestReadOptions, 'interval'>,
 ): Promise<CachedGuest> {
+  const { client, cache, signal, skipsInheritance } = options;
   const config = await getGuestConfig(client, row, { signal });
-  const fingerprint = fingerprintRow(row);
   const cached = cache.guests.get(row.vmid);
-  if (cached?.fingerprint === fingerprint && cached.details?.digest === config.digest) return cached;
-  const readAt = client.clock.now();
-  const read = {
-    fingerprint,
+  const isUnchanged = cached?.fingerprint === fingerprintRow(row) && cached.details?.digest === config.digest;
+  let read = isUnchanged ? cached : toCachedGuest(row, config, client.clock.now());
+  const { details } = read;
+  if (details && !skipsInheritance) {
+    const inheritance = await completeInheritance(row, { config, details, cached: cached?.details }, options);
+    if (!isDeepStrictEqual(inheritance, details.inheritance))
+      read = { ...read, details: { ...details, inheritance } };
+  }
+  if (read !== cached) cache.guests.set(row.vmid, read);
+  return read;
+}
+
+function toCachedGuest(row: ListedGuest, config: GuestConfig, readAt: number): CachedGuest {
+  return {
+    fingerprint: fingerprintRow(row),
     // Strip the `incomplete-` prefix. A copy is renamed just after its conversion, but the resource list shows the
     // new name late (see `matchesRow`), so a temporary name that was read in between would stay in the cache.
     // `features/names/handover.ts` therefore asks Proxmox before an old copy gives up this name.
@@ -100,8 +113,6 @@ export async function readGuest(
     builtAt: readBuildTime(config.options),
     details: config.template ? toTemplateDetails(config, { ...row, readAt }) : undefined,
   };
-  cache.guests.set(row.vmid, read);
-  return read;
 }
 
 /** Extracts the fields that the inventory tracks from a template's configuration. */
@@ -110,6 +121,7 @@ export function toTemplateDetails(
   { kind, vmid, readAt }: { kind: GuestKind; vmid: number; readAt: number },
 ): TemplateDetails {
   const copied = config.disks.filter(isCopiedDisk);
+  const needs = parseHostRequirements(kind, config.options);
   return {
     machineId: fingerprintMachine(config.options),
     digest: config.digest,
@@ -123,16 +135,15 @@ export function toTemplateDetails(
     disks: config.disks,
     settings: readSettings(config.options),
     earlierBootOrders: readEarlierBootOrders(config.options),
-    visibleDigest:
-      'cipassword' in config.options ? digestSettings({ ...config.options, digest: '' }) : undefined,
+    inheritance: describeInheritance(config, needs),
     diskBytes: copied.reduce((sum, disk) => sum + (disk.size ?? 0), 0),
     linkedClones: copied.length > 0 && copied.every((disk) => disk.base),
     protection: config.protection,
     onboot: config.options['onboot'] === '1',
     privileged: kind === 'lxc' ? config.options['unprivileged'] !== '1' : undefined,
     features: config.options['features']?.split(','),
-    rawLxcKeys: config.rawLxcKeys,
-    needs: parseHostRequirements(kind, config.options),
+    rawLxcKeys: config.rawLxcLines && [...new Set(config.rawLxcLines.map(([key]) => key))],
+    needs,
     cores: config.cores,
     memoryBytes: config.memory === undefined ? undefined : config.memory * mebibyte,
     osType: config.ostype,

@@ -20,6 +20,8 @@ import { confirmAbsentGuests, describeIncompleteList } from './absent-guests.ts'
 import { expirePoolChanges, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { readGuests, type GuestReadResult } from './guests.ts';
+import { hasOtherFirewall, type InheritanceRow } from './inheritance.ts';
+import { addIsos } from './isos.ts';
 import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
@@ -30,7 +32,7 @@ import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 import { summarizeScan } from './watch.ts';
 
 /** A template in the database that is not marked MISSING. */
-export interface TrackedTemplate extends Partial<
+export interface TrackedTemplate extends InheritanceRow, Partial<
   Pick<TemplateRow, 'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt' | 'node' | 'contentStamp'>
 > {
   vmid: number;
@@ -48,6 +50,8 @@ export interface ObserveOptions {
   /** Maximum age of a cached template configuration. Default: 10 minutes. */
   maxAgeMs?: number;
   trust?: TrustRule;
+  /** Leaves out the firewalls and passwords, for a scan that compares no copies. */
+  skipsInheritance?: boolean;
   /** Limits concurrent scans across clusters. A scan takes a slot only after its cluster responds. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
@@ -55,7 +59,8 @@ export interface ObserveOptions {
 
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
- * that is new, changed or no longer listed, and one for each storage of those templates (see also `stamps.ts`).
+ * that is new, changed or no longer listed, and one for each storage of those templates (see also `stamps.ts`,
+ * `inheritance.ts` and `isos.ts`).
  * Lists the guests again if one changes meanwhile (see `repetition.ts`).
  * Occasionally also repeats the reads (see `schedule.ts`) and requests each node's version. An unreachable cluster is
  * reported in the result; the promise rejects only if the scan is aborted.
@@ -88,7 +93,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
       const checked = await checkTemplateVolumes(assembleObservation(result), options);
       const observation = await addStampReadings(checked, options);
       cache.lastScan = summarizeScan(result.resources, observation);
-      const withLocks = await checkLocks(observation, options);
+      const withLocks = await checkLocks(await addIsos(observation, options), options);
       return { ...(await checkStoragePlugins(withLocks, options)), trust: options.trust };
     } finally {
       cache.guests.pack();
@@ -100,10 +105,12 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
 /** Expires the cached configurations that a step or another server's scan has superseded. */
 function expireChanged({ known, cache }: ObserveOptions): void {
   const { guests } = cache;
-  const changed = known.filter(
-    ({ vmid, configDigest }) =>
-      configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
-  );
+  const changed = known.filter((row) => {
+    const cached = guests.get(row.vmid)?.details;
+    return (
+      (row.configDigest !== undefined && row.configDigest !== cached?.digest) || hasOtherFirewall(row, cached)
+    );
+  });
   guests.expire(changed.map(({ vmid }) => vmid));
   // Check the volumes again if a row contradicts the cached check. A row's integrity depends on more than its volumes,
   // so the contradiction can persist. Each one therefore triggers only one new check.
@@ -157,7 +164,8 @@ async function collectGuests(
   cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
   expireVolumeChecks(cache, { guests: candidates, storages, interval });
-  const readOptions = { client, cache, interval, signal };
+  const rows = new Map(options.known.map((row) => [row.vmid, row]));
+  const readOptions = { client, cache, interval, rows, skipsInheritance: options.skipsInheritance, signal };
   const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,

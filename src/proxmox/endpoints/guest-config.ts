@@ -39,8 +39,8 @@ export interface GuestConfig {
   disks: Disk[];
   /** All scalar options in the guest configuration, converted to strings. */
   options: Readonly<Record<string, string>>;
-  /** The keys of a container's raw `lxc.*` lines, if it has any. The API cannot set them, so `options` omits them. */
-  rawLxcKeys?: string[];
+  /** A container's raw `lxc.*` lines, if it has any. The API cannot set them, so `options` omits them. */
+  rawLxcLines?: [key: string, value: string][];
 }
 
 const configFields = z.object({
@@ -60,15 +60,13 @@ const configFields = z.object({
 });
 
 /** Proxmox lists raw lines as pairs of key and value, and a key may repeat. */
-const rawLxcKeys = z
-  .array(z.tuple([text], z.unknown()))
-  .transform((lines) => [...new Set(lines.map(([key]) => key))]);
+const rawLxcLines = z.array(z.tuple([text, text]));
 
 const configResponse = z.record(z.string(), z.unknown()).transform((raw, context): GuestConfig => {
   const options = toOptions(raw);
   const parsed = configFields.safeParse(options);
   if (parsed.success)
-    return { ...toConfig(parsed.data, options), rawLxcKeys: rawLxcKeys.safeParse(raw['lxc']).data };
+    return { ...toConfig(parsed.data, options), rawLxcLines: rawLxcLines.safeParse(raw['lxc']).data };
   for (const { message, path } of parsed.error.issues) context.addIssue({ code: 'custom', message, path });
   return z.NEVER;
 });
@@ -86,6 +84,21 @@ export function getGuestConfig(
 ): Promise<GuestConfig> {
   const parameters = { current: !withPending };
   return client.call(get(guestPath(guest, 'config'), configResponse, { parameters, ...options }));
+}
+
+/**
+ * Fetches a VM's cloud-init password as it is stored, which the configuration masks. Returns undefined if there is none,
+ * or if the user data masks it too. It does so without VM.Config.Cloudinit (`cloudinit_userdata` in qemu-server).
+ */
+export async function getCloudInitPassword(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  options?: CallOptions,
+): Promise<string | undefined> {
+  const path = guestPath(guest, 'cloudinit', 'dump');
+  const userData = await client.call(get(path, text, { parameters: { type: 'user' }, ...options }));
+  const password = /^password: (.*)$/m.exec(userData)?.[1];
+  return password === '**********' ? undefined : password;
 }
 
 export interface GuestConfigChange {

@@ -8,7 +8,7 @@ test('a row that was written during the scan stays newer than it', () => {
   expect(rewindFutureTimes(templateRow({ lastVerifiedAt: new Date(4000) }), [], scan)).toEqual({});
 });
 
-test.each(['lastVerifiedAt', 'reopenedAt', 'passwordChangedAt'])('a future %s is rewound', (column) => {
+test.each(['lastVerifiedAt', 'reopenedAt'])('a future %s is rewound', (column) => {
   expect(rewindFutureTimes(templateRow({ [column]: new Date(1e9) }), [], scan)).toEqual({
     [column]: new Date(scan.at),
   });

@@ -10,6 +10,10 @@ type Row = Partial<TemplateRow>;
 const settingsOf = (ciuser: string, bridge: string) =>
   readSettings({ ciuser, net0: `virtio,bridge=${bridge}` });
 
+const withPassword = (cipassword: string): Row => ({
+  inheritance: JSON.stringify({ values: { cipassword } }),
+});
+
 function originalWith(ciuser: string): Row {
   const cards = [{ key: 'net0', bridge: 'vmbr0' }];
   const settings = settingsOf(ciuser, 'vmbr0');
@@ -27,12 +31,25 @@ function copyWith(ciuser: string, noted = 'admin'): Row {
 
 /** Returns the rows of a link copy, its replica and a replica of an earlier build after the comparison. */
 function compare(original: Row, copy: Row): TemplateRow[] {
-  const source = { vmid: 9000, name: 'debian', generation: 'one', buildId: 'one', ...originalWith('admin') };
+  const source = {
+    vmid: 9000,
+    name: 'debian',
+    generation: 'one',
+    buildId: 'one',
+    ...originalWith('admin'),
+    ...withPassword('old'),
+  };
   const originals = indexOriginals(
     [templateRow({ ...source, ...original })],
     new Map([['lab', { bridge: { '*': 'lan' } }]]),
   );
-  const guest = { clusterId: 'edge', name: 'debian', buildId: 'one', ...copyWith('admin') };
+  const guest = {
+    clusterId: 'edge',
+    name: 'debian',
+    buildId: 'one',
+    ...copyWith('admin'),
+    ...withPassword('old'),
+  };
   const replica = { ...guest, isReplica: true, sourceVmid: 100 };
   const rows = [
     { ...guest, vmid: 100, sourceClusterId: 'lab', sourceVmid: 9000, sourceGeneration: 'one', ...copy },
@@ -54,7 +71,7 @@ test.each<[string, Row, Row, string]>([
   ['nothing changed', {}, {}, 'PRESENT VERIFIED VERIFIED VERIFIED'],
   ['the original changed', changed, {}, 'PRESENT OUTDATED OUTDATED VERIFIED'],
   ['the change was undone', {}, drifted, 'PRESENT VERIFIED VERIFIED VERIFIED'],
-  ['the password changed', { passwordChangedAt: later }, {}, 'PRESENT OUTDATED OUTDATED VERIFIED'],
+  ['the password changed', withPassword('new'), {}, 'PRESENT OUTDATED OUTDATED VERIFIED'],
   ['the copy was edited', {}, copyWith('other'), 'PRESENT MODIFIED VERIFIED VERIFIED'],
   [
     'both got the same edit',

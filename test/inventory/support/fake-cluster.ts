@@ -30,6 +30,8 @@ export interface FakeNode {
 export class FakeCluster {
   readonly clock = new ManualClock();
   readonly calls: string[] = [];
+  /** The requests for firewalls, which are all empty. They are not among the `calls`. */
+  readonly firewallCalls: string[] = [];
   nodes: FakeNode[] = [{ name: 'pve1' }, { name: 'pve2' }, { name: 'pve3' }];
   guests: FakeGuest[] = [];
   storages: Record<string, unknown>[] = [];
@@ -73,9 +75,11 @@ export class FakeCluster {
   #respond<Result>(call: Call<Result>): Result {
     const query = call.parameters?.['vmid'];
     const path = query === undefined ? call.path : `${call.path}?vmid=${String(query)}`;
-    this.calls.push(path);
+    const isFirewall = path.includes('/firewall/');
+    (isFirewall ? this.firewallCalls : this.calls).push(path);
     call.signal?.throwIfAborted();
     for (const [begin, code] of this.faults) if (path.startsWith(begin)) throw this.#error(code, call);
+    if (isFirewall) return call.schema.parse(path.endsWith('/options') ? {} : []);
     return call.schema.parse(this.#data(path, call));
   }
 

@@ -1,5 +1,7 @@
 /** What a class adds to the REPLICA steps that copy its registered bases. */
 import { createRegisterPhase, requireVmid } from '../../../guests/index.ts';
+import { listDifferingDigests } from '../../../inventory/inheritance/comparison.ts';
+import { readInheritedValues } from '../../../inventory/inheritance/reading.ts';
 import { listDifferences, readSettings } from '../../../inventory/settings.ts';
 import { fromRowKind } from '../../../inventory/template-rows.ts';
 import {
@@ -82,10 +84,18 @@ async function readChangedSettings({ client, signal }: StepContext, step: StepRo
   const { sourceNode, sourceVmid, targetNode } = step;
   if (sourceNode === null) return [];
   const kind = fromRowKind(step.guestKind);
-  const read = (node: string, vmid: number) =>
-    ignoreProxmoxError(getGuestConfig(client, { kind, node, vmid }, { signal }));
+  const read = async (node: string, vmid: number) => {
+    const address = { kind, node, vmid };
+    const config = await ignoreProxmoxError(getGuestConfig(client, address, { signal }));
+    return (
+      config && { ...config, inherited: await readInheritedValues({ client, signal }, { address, config }) }
+    );
+  };
   const [base, copy] = await Promise.all([read(sourceNode, sourceVmid), read(targetNode, requireVmid(step))]);
   if (!base || !copy) return [];
   const compared = { settings: readSettings(copy.options), description: copy.description ?? '' };
-  return listDifferences(compared, readSettings(base.options));
+  return [
+    ...listDifferences(compared, readSettings(base.options)),
+    ...listDifferingDigests(copy.inherited, base.inherited),
+  ];
 }

@@ -46,15 +46,21 @@ export interface RequirementInput {
   readonly usesCloudInit?: boolean;
 }
 
-/** Returns whether a template has cloud-init settings, and a node reserves them for `VM.Config.Cloudinit`. */
+/**
+ * Returns whether a template has cloud-init settings, and a node reserves them for `VM.Config.Cloudinit`. Reading a
+ * password needs it from an earlier version on than editing the settings does.
+ */
 export function needsCloudInitPrivilege({
   nodes,
   templates,
 }: Pick<ClusterObservation, 'nodes' | 'templates'>): boolean {
   const keys = templates.flatMap(({ details }) => Object.keys(details?.settings ?? {}));
+  const isGuarded = (behavior: 'cloudInitEditCheck' | 'maskedPasswordDump') =>
+    nodes.some(({ version }) => version !== undefined && hasBehavior(version, behavior));
+  const hasSettings = keys.some((key) => cloudInitOption.test(key) || cloudInitSecrets.includes(key));
   return (
-    keys.some((key) => cloudInitOption.test(key) || cloudInitSecrets.includes(key)) &&
-    nodes.some(({ version }) => version !== undefined && hasBehavior(version, 'cloudInitEditCheck'))
+    (hasSettings && isGuarded('cloudInitEditCheck')) ||
+    (keys.includes('cipassword') && isGuarded('maskedPasswordDump'))
   );
 }
 
@@ -89,7 +95,7 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
       ...copies,
       privileges: [privilege],
       purpose:
-        'updating cloud-init settings without a new copy, and sending cipassword or cicustom over a link',
+        'noticing a new cloud-init password, updating cloud-init settings without a new copy, and sending cipassword or cicustom over a link',
       optional: true,
       hasFallback: true,
     })),

@@ -30,7 +30,14 @@ const maxMessages = 10;
 /** Scans the cluster without using stored or cached data. */
 export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation> {
   const { clusterId, clock } = client;
-  return observeCluster({ client, clusterId, known: [], cache: createTemplateCache(), clock });
+  return observeCluster({
+    client,
+    clusterId,
+    known: [],
+    cache: createTemplateCache(),
+    clock,
+    skipsInheritance: true,
+  });
 }
 
 /** Plans the replication run that a new server would start. `observation` must come from `previewProof`. */

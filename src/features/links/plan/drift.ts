@@ -17,9 +17,13 @@ type ComparedCopy = PlanTemplate & { expected?: Expectation };
 export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
   if (!copy.observed || !original.observed || copy.integrity === 'UNVERIFIED') return copy;
   const { details } = original.observed;
-  const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
+  const { settings, disks, inheritance } = describeExpectation(details);
   const networkDevices = mapNetworkDevices(link, details.needs.networkDevices);
-  const expected = { settings: withBridges(settings, networkDevices), disks };
+  const expected = {
+    settings: withBridges(settings, networkDevices),
+    disks,
+    inheritance: { ...inheritance, isRemote: true },
+  };
   if (original.integrity !== 'VERIFIED') return copy;
   const drift = compareCopy(copy.observed, copy.row, expected);
   return { ...copy, expected, integrity: 'VERIFIED', integrityCode: null, integrityDetail: null, ...drift };

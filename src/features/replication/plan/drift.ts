@@ -136,7 +136,7 @@ export function draftUpdate(
   update: Parameters<typeof planUpdate>[0],
   { copy, linkTo, failures, request, now }: UpdateContext,
 ): UpdateDraft | undefined {
-  const step = planUpdate(update);
+  const step = copy.integrityCode === 'NEEDS_NEW_COPY' ? undefined : planUpdate(update);
   if (!step) return undefined;
   const { vmid, node, generation, baseline } = step.recipe;
   const current = {

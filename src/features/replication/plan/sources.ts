@@ -11,6 +11,7 @@ import {
   type SourceRoute,
   type SpaceLedger,
 } from '../../../guests/index.ts';
+import { listDifferingDigests } from '../../../inventory/inheritance/comparison.ts';
 import { mayHaveChangedSinceCopy, wasCopyReopened } from '../../../inventory/lineage/generation.ts';
 import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
@@ -31,10 +32,14 @@ import type { StepDraft } from './step-draft.ts';
  */
 export function listCopies(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
   if (!isObserved(source)) return listSubstitutes(source, context);
-  const { generation, settings } = source.observed.details;
+  const { generation, settings, inheritance } = source.observed.details;
   const replicas = listIntactReplicas(source, generation, context)
     // Accepted manual edits must not spread to other nodes.
-    .filter(({ observed }) => listDifferences(observed.details, settings).length === 0);
+    .filter(({ observed }) => listDifferences(observed.details, settings).length === 0)
+    .filter(
+      ({ observed }) =>
+        listDifferingDigests(observed.details.inheritance?.values, inheritance?.values).length === 0,
+    );
   return [source, ...replicas];
 }
 
@@ -61,9 +66,7 @@ function listIntactReplicas(
     .filter(({ name }) => !findNodeExclusion(input.policy, name))
     .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
     .filter(isObserved)
-    .filter(
-      ({ integrity, observed, row }) => integrity === 'VERIFIED' && !observed.lock && !row?.passwordChangedAt,
-    )
+    .filter(({ integrity, observed }) => integrity === 'VERIFIED' && !observed.lock)
     .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
     // A template that was temporarily a regular guest may have been modified.
     .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !wasCopyReopened(row))

@@ -6,6 +6,7 @@ import assert from 'node:assert/strict';
 import { z } from 'zod';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { describeShortfall } from '../../../support/oracle/disks.ts';
+import { describeFirewall } from '../../../support/oracle/firewall.ts';
 import {
   judge,
   reportedProblemFields,
@@ -294,7 +295,7 @@ export class BaseOracle {
     const { memory, net0 = '', net1 = '', hostpci0 } = guest.config;
     const vlan = /tag=\d+/.exec(net0)?.[0];
     const bridge = /bridge=\w+/.exec(net1)?.[0];
-    return [this.#describeDisks(guest), `memory=${memory}`, vlan, bridge, hostpci0]
+    return [this.#describeDisks(guest), `memory=${memory}`, vlan, bridge, hostpci0, describeFirewall(guest)]
       .filter(Boolean)
       .join(', ');
   }

@@ -48,7 +48,12 @@ export class Teacher {
         this.#base = { ...this.#base, vmid: vmid + 1, classId: this.#classId };
         await this.#build(this.#base);
       },
-      edit: () => edit(this.#chooseSettings()),
+      edit: async () => {
+        // Most edits can be applied in place. A new firewall cannot.
+        const rules = [{ type: 'in', action: 'ACCEPT', dport: String(this.#revision) }];
+        if (this.#revision % 3 === 0) await control({ do: 'set-guest', vmid, firewall: { rules } });
+        await edit(this.#chooseSettings());
+      },
       resize: async () => {
         const size = `${64 * this.#revision}M`;
         await control({ do: 'resize-disk', vmid, size });

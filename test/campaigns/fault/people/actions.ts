@@ -29,6 +29,7 @@ import {
 import { poolFills, runWithFullPool } from './thin-pools.ts';
 import { registerLate, runAccident, runWorkflow, shareName } from './workflows.ts';
 import {
+  describeSettings,
   administratorToken,
   dayMs,
   firstVmids,
@@ -36,6 +37,7 @@ import {
   labLocations,
   type Guest,
   type Rules,
+  describeGuest,
 } from './world.ts';
 
 const classesSchema = z.array(
@@ -76,8 +78,23 @@ const proxmoxActions = {
     return session.edit(guest, { name });
   }),
   'edit-original': choose(listOriginals, (session, { build, guest }) => {
-    build.user = `user${session.nextSerial()}`;
-    return session.edit(guest, { ciuser: build.user });
+    const config = { ciuser: `user${session.nextSerial()}` };
+    build.settings = describeSettings({ ...guest, config });
+    return session.edit(guest, config);
+  }),
+  /** Leaves the configuration file as it is. */
+  'edit-firewall': choose(listOriginals, (session, { build, guest }) => {
+    const rule = {
+      type: 'in',
+      action: 'ACCEPT',
+      proto: 'tcp',
+      dport: String(session.nextSerial()),
+      enable: 1,
+    };
+    const firewall = { options: { enable: 1 }, rules: [rule], aliases: [], ipsets: [] };
+    build.settings = describeSettings({ ...guest, firewall });
+    session.log?.(`  open port ${rule.dport} on ${describeGuest(guest)}`);
+    return session.change(guest.clusterId, { do: 'set-guest', vmid: guest.vmid, firewall });
   }),
   'move-original': choose(listOriginals, async (session, { guest }) => {
     await session.change('lab', { do: 'remove-guest', vmid: guest.vmid });
@@ -439,6 +456,6 @@ async function deployClass(session: Session, source: Guest): Promise<void> {
     session.oracle.checkServed(
       `the student VM of ${name}`,
       { clusterId: 'lab', vmid },
-      ({ image, user }, { config }) => image === source.image && config['ciuser'] === user,
+      ({ image, settings }, student) => image === source.image && describeSettings(student) === settings,
     );
 }

@@ -32,7 +32,7 @@ const failed: Lookup = {
   images: ['one'],
   served: undefined,
 };
-const build = { image: 'one', originalId: 'id-9000', user: 'admin', graceFrom: 0, discarded: false };
+const build = { image: 'one', originalId: 'id-9000', settings: 'admin', graceFrom: 0, discarded: false };
 
 function view(reported: Problem, overrides: Partial<HealthView> = {}): HealthView {
   return {

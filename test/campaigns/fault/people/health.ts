@@ -14,7 +14,7 @@ import {
   type Lookup,
   type Problem,
 } from './view.ts';
-import { describeGuest, firstVmids, type Guest } from './world.ts';
+import { describeSettings, describeGuest, firstVmids, type Guest } from './world.ts';
 
 /** Returns whether a problem only says that a copy or an update waits for the next run. */
 export function isWaiting({ kind, code, severity, subject }: Problem): boolean {
@@ -64,7 +64,7 @@ const guestDefects: Partial<Record<string, (guest: Guest, view: HealthView) => b
   MODIFIED: (guest, { model }) =>
     model.edited.has(guest.id) || guest.config['ciuser'] === tampered || guest.config['scsi0'] === undefined,
   DISK_MISSING: ({ image }) => image === undefined,
-  OUTDATED: (guest, { model }) => guest.config['ciuser'] !== findBuild(model, guest.image)?.user,
+  OUTDATED: (guest, { model }) => describeSettings(guest) !== findBuild(model, guest.image)?.settings,
   UNVERIFIED: ({ id }, { model }) => model.foreign.has(id) && !model.adopted.has(id),
   UNTRUSTED: ({ id, vmid }, { model }) => model.foreign.has(id) && vmid < firstVmids.administrator,
   ORIGINAL_MISSING: (guest, { guests, model }) => {

@@ -1,6 +1,7 @@
 /** Records what people did and intended. The model uses no product code and never parses a lineage marker. */
 import { isPreviousImage, keptMs } from '../../../workflows/support/previous-images.ts';
 import {
+  describeSettings,
   alias,
   dayMs,
   excludedPrefix,
@@ -25,8 +26,8 @@ export interface Build {
   readonly vmids: number[];
   /** Whether people have moved the original's disks, after which it may count as other content. */
   hasMovedDisks?: boolean;
-  /** The original's cloud-init user, which stands for all settings that clones inherit. */
-  user: string;
+  /** What `describeSettings` returns for the original. */
+  settings: string;
   /** The earliest time at which a grace period can have started, in epoch milliseconds. */
   graceFrom: number;
   revoked: boolean;
@@ -138,7 +139,7 @@ export function recordRollback(model: Model, version: string): void {
 /** Records and returns the requested original, once a template has the requested name and VMID, and the image of the deleted one. */
 export function recordRecovery(model: Model, guests: readonly Guest[]): Guest | undefined {
   for (const guest of guests) {
-    const { id, clusterId, vmid, name, image, template, config } = guest;
+    const { id, clusterId, vmid, name, image, template } = guest;
     const build =
       name === model.recovering?.name && clusterId === 'lab' ? findBuild(model, image) : undefined;
     const requested = model.recovering?.vmid;
@@ -147,7 +148,7 @@ export function recordRecovery(model: Model, guests: readonly Guest[]): Guest | 
     build.originalId = id;
     build.vmids.push(vmid);
     // An edit that had not reached the copies is lost with the original.
-    build.user = config['ciuser'] ?? build.user;
+    build.settings = describeSettings(guest);
     model.recovering = undefined;
     return guest;
   }

@@ -27,6 +27,7 @@ import { checkFinished, checkTags, parseResources, readResources, selectByName }
 import { listRefutedProblems } from './stale-problems.ts';
 import { hasAddress, problemSchema, type HealthView, type Lookup } from './view.ts';
 import {
+  describeSettings,
   aliasedChannels,
   describeGuest,
   intendedRules,
@@ -149,7 +150,7 @@ export class Oracle {
       this.report('wrong_image', message);
     else if (guest.config['ciuser'] === tampered)
       this.report('wrong_image', `${message}, a copy of an edited source`);
-    else if (guest.config['ciuser'] !== build.user && this.#hasFirstOriginal(build))
+    else if (describeSettings(guest) !== build.settings && this.#hasFirstOriginal(build))
       this.report('wrong_image', `${message}, which has the former settings of its original`);
     if (build?.revoked) this.report('revoked_served', message);
     return guest;

@@ -30,6 +30,7 @@ test.each([
     'a failed copy of an old version matters where its successor has not arrived',
     'block-node:7 fill-pool:25',
   ],
+  ['a new firewall reaches every node and link', 'edit-firewall:2 scan run'],
   ['a scan withdraws the link copies of an edited original', 'edit-original:2 scan'],
   ['the alias survives a namesake, a schedule and an outage', 'add-namesake change-policy:1 node-outage:6'],
   [

@@ -6,7 +6,7 @@ import { confirmCommand, withServer } from '../support/printed-commands.ts';
 import { findBuild, recordApproval, recordRollback, recordStable } from './model.ts';
 import type { Session } from './session.ts';
 import type { Problem } from './view.ts';
-import { intendedRules } from './world.ts';
+import { describeSettings, intendedRules } from './world.ts';
 
 /** Matches a command in a message, up to a quotation mark, a parenthesis or the end of the sentence. */
 const commandPattern = /\btemplate-hub [a-z].*?(?=[")]|\.?$|\. )/gm;
@@ -109,10 +109,10 @@ export async function execute(session: Session, command: string) {
   model.recovering = undefined;
   if (adopted && outcome.code !== 0) model.adopted.delete(adopted.id);
   else if (adopted && model.foreign.has(adopted.id)) model.adoptedOriginals.set(adopted.id, startedAt);
-  for (const { id, config, image } of session.guests) {
+  for (const { id, config, image, firewall } of session.guests) {
     // A copy whose settings the command reset in place is intact again.
     const build = id === restored?.id ? findBuild(model, image) : undefined;
-    if (build && config['ciuser'] === build.user) {
+    if (build && describeSettings({ config, firewall }) === build.settings) {
       model.edited.delete(id);
       model.restored.delete(id);
     }

@@ -36,6 +36,7 @@ const weights: Readonly<Record<string, number>> = {
   'customize-clone': 2,
   'disrupt-source': 2,
   'edit-original': 2,
+  'edit-firewall': 2,
   promote: 2,
   rename: 2,
   'run-remedies': 4,

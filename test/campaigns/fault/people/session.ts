@@ -52,6 +52,7 @@ interface TemplateSpec extends Location {
   readonly name: string;
   readonly image: string | undefined;
   readonly config?: Guest['config'];
+  readonly firewall?: Guest['firewall'];
   /** Defaults to true. */
   readonly template?: boolean;
 }
@@ -158,6 +159,7 @@ export class Session {
     image,
     template = true,
     config: overrides,
+    firewall,
   }: TemplateSpec): Promise<string> {
     const config = {
       memory: '1024',
@@ -179,6 +181,7 @@ export class Session {
         name,
         template,
         config,
+        firewall,
         disks: overrides?.['bios'] === 'ovmf' ? [...disks, efiDisk] : disks,
       },
     });
@@ -203,6 +206,8 @@ export class Session {
       vmid,
       name,
       image,
+      // The administrator sets up the firewall afterwards, if at all.
+      firewall: undefined,
       // Every second build uses UEFI.
       config: {
         ...(this.model.builds.length % 2 === 0 && { bios: 'ovmf' }),
@@ -217,7 +222,7 @@ export class Session {
       names: [name],
       vmids: [vmid],
       originalId,
-      user,
+      settings: user,
       graceFrom,
       revoked: false,
       discarded: false,

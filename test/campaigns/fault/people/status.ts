@@ -27,7 +27,15 @@ import {
 } from './model.ts';
 import type { Oracle } from './oracle.ts';
 import { findGuest, hasAddress, listVmids, type HealthView, type Lookup, type Problem } from './view.ts';
-import { describeGuest, intendedRules, labLocations, locations, type Guest, type Location } from './world.ts';
+import {
+  describeSettings,
+  describeGuest,
+  intendedRules,
+  labLocations,
+  locations,
+  type Guest,
+  type Location,
+} from './world.ts';
 
 /** The parts of a session that the checks read. */
 interface Session extends Pick<HealthView, 'model' | 'guests'> {
@@ -187,7 +195,7 @@ export async function listDefects(session: Session): Promise<string[]> {
 function openSite({ simulator, oracle }: Session): Omit<Site<BuildIntent>, 'problems'> {
   return {
     simulator,
-    describe: (guest, cluster) => describeContent(readImage(guest, cluster), guest.config['ciuser']),
+    describe: (guest, cluster) => describeContent(readImage(guest, cluster), describeSettings(guest)),
     lookUp: async ({ clusterId, selector }, node) =>
       typeof selector === 'string'
         ? { [selector]: (await oracle.resolve(selector, { clusterId, node })).vmid }
@@ -195,8 +203,8 @@ function openSite({ simulator, oracle }: Session): Omit<Site<BuildIntent>, 'prob
   };
 }
 
-function describeContent(image: string, user: string | undefined): string {
-  return `${image} for ${user}`;
+function describeContent(image: string, settings: string): string {
+  return `${image} for ${settings}`;
 }
 
 /** Lists what each channel must give in both clusters, and each template outside the family in `lab`. */
@@ -204,17 +212,17 @@ async function listIntents(session: Session): Promise<BuildIntent[]> {
   const { oracle, model, guests } = session;
   const intents: BuildIntent[] = [];
   const intend = (
-    intent: Pick<BuildIntent, 'clusterId' | 'name' | 'selector' | 'build'> & { user: string },
+    intent: Pick<BuildIntent, 'clusterId' | 'name' | 'selector' | 'build'> & { settings: string },
     isNeeded: (location: Location) => boolean,
   ) => {
-    const { clusterId, build, user } = intent;
+    const { clusterId, build, settings } = intent;
     const listHolders = (id: string) =>
       guests.filter((guest) => guest.clusterId === id && guest.image === build.image).map(({ vmid }) => vmid);
     const origin = { clusterId: 'lab', vmids: listHolders('lab'), nodes: listLinkEnds(build, guests) };
     intents.push({
       ...intent,
       ...(clusterId === 'edge' && { origin }),
-      content: describeContent(build.image, user),
+      content: describeContent(build.image, settings),
       vmids: listHolders(clusterId),
       exemptNodes: locations.flatMap((location) => (isNeeded(location) ? [] : location.node)),
     });
@@ -228,17 +236,18 @@ async function listIntents(session: Session): Promise<BuildIntent[]> {
     const { guest: served } = await oracle.resolve(channel, { clusterId: 'lab' });
     const adopted =
       served && model.adopted.has(served.id) && !model.foreign.has(served.id) ? served : undefined;
-    const user = adopted?.config['ciuser'] ?? build.user;
+    const settings = adopted ? describeSettings(adopted) : build.settings;
     // Without an original, existing copies must be served, but no copy can be created or updated.
     const isNeeded = (location: Location) =>
       isRequired({ model, guests }, [build.image], location) &&
       (hasOriginal || hasCopy({ model, guests }, build, location));
     for (const clusterId of ['lab', 'edge'])
-      intend({ clusterId, name: intendedRules.family, selector: channel, build, user }, isNeeded);
+      intend({ clusterId, name: intendedRules.family, selector: channel, build, settings }, isNeeded);
   }
   for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
-    intend({ clusterId: 'lab', name: guest.name, selector: guest, build, user: build.user }, (location) =>
-      isSelected(model, guest, location),
+    intend(
+      { clusterId: 'lab', name: guest.name, selector: guest, build, settings: build.settings },
+      (location) => isSelected(model, guest, location),
     );
   return intents;
 }
@@ -271,5 +280,5 @@ function hasCopy(
 }
 
 function isCurrent(guest: Guest | undefined, build: Build, { node }: Location): boolean {
-  return guest?.node === node && guest.image === build.image && guest.config['ciuser'] === build.user;
+  return guest?.node === node && guest.image === build.image && describeSettings(guest) === build.settings;
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { describeFirewall } from '../../../support/oracle/firewall.ts';
 import { listStockStorages, stockVersion, type StockStorage } from '../../../support/stock-storages.ts';
 
 /**
@@ -178,6 +179,11 @@ export function listGuests(simulator: Simulator): Guest[] {
       };
     }),
   );
+}
+
+/** Describes the settings that people edit, and that clones inherit: the cloud-init user and the firewall. */
+export function describeSettings(guest: Pick<GuestState, 'config' | 'firewall'>): string {
+  return [guest.config['ciuser'], describeFirewall(guest)].filter(Boolean).join(', ');
 }
 
 export function hasTag({ config }: Guest, tag: string): boolean {

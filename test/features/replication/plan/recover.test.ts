@@ -105,7 +105,7 @@ describe('a kept copy', () => {
   test.each<Case>([
     ['was edited', { integrity: 'MODIFIED' }],
     ['has lost its marker', { hasLostMarker: true }],
-    ['has a changed password', { passwordChangedAt: later }],
+    ['has a changed password', { integrity: 'MODIFIED', integrityCode: 'NEEDS_NEW_COPY' }],
     ['was reopened', { reopenedAt: later }],
   ])('is not recoverable if it %s', (_title, change) => {
     expect(isUnchangedCopy({ ...copy, ...change })).toBe(false);

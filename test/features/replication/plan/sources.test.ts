@@ -12,9 +12,9 @@ function listSourceNodes(observation: ClusterObservation, policy = {}) {
 }
 
 test.each([
-  ['local', ['pve1', 'pve2']],
-  ['san', ['pve1']],
-])('a replica is not cloned if it is missing a required ISO (storage: %s)', (storage, nodes) => {
+  ['local', [100, 201]],
+  ['san', [100]],
+])('a replica is not cloned if it is missing a required ISO (storage: %s)', (storage, vmids) => {
   const original = template({
     vmid: 100,
     node: 'pve1',
@@ -26,7 +26,9 @@ test.each([
     config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
     marker: { generation: original.details?.generation },
   });
-  expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+  const { steps } = planReplication(input(cluster(original, replica)));
+  const sources = steps.find(({ targetNode }) => targetNode === 'pve3')?.sources;
+  expect(sources?.flatMap(({ holders }) => holders.flatMap(({ vmid }) => vmid ?? []))).toEqual(vmids);
 });
 
 test('only the original is cloned if the policy says so', () => {
