@@ -32,9 +32,15 @@ import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
 import { summarizeScan } from './watch.ts';
 
 /** A template in the database that is not marked MISSING. */
-export interface TrackedTemplate extends InheritanceRow, Partial<
-  Pick<TemplateRow, 'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt' | 'node' | 'contentStamp'>
-> {
+export interface TrackedTemplate
+  extends
+    InheritanceRow,
+    Partial<
+      Pick<
+        TemplateRow,
+        'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt' | 'node' | 'contentStamp'
+      >
+    > {
   vmid: number;
   /** The recorded digest of the configuration. Null after a step has created or changed the template. */
   configDigest?: string | null;

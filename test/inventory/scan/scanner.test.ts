@@ -36,8 +36,9 @@ function observe(...known: number[]) {
 }
 
 describe('observeCluster', () => {
-  it('sends three cluster-wide requests, plus one per template and storage, and two per node', async () => {
+  it('sends three cluster-wide requests, plus one per template and storage, and two per node, and four per firewall', async () => {
     const seen = await observe();
+    expect(cluster.firewallCalls).toHaveLength(2 * 4);
     expect(cluster.takeCalls()).toEqual(
       [
         ...lists,
