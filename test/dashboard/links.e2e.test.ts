@@ -43,4 +43,33 @@ describe('links in the dashboard', () => {
     await page.getByRole('button', { name: 'View rules' }).click();
     expect(await page.getByRole('dialog').innerText()).toMatch(/\* → lan[^]*1\.5 MiB\/s/);
   });
+
+  test('say that a transfer is failing while it is retried', async () => {
+    const { prisma } = dashboard.hub().store;
+    // No worker takes up the step of a finished run.
+    const run = await prisma.replicationRun.create({
+      data: { clusterId: 'north', trigger: 'MUTATION', status: 'FINISHED' },
+    });
+    await prisma.replicationStep.create({
+      data: {
+        runId: run.id,
+        clusterId: 'north',
+        remoteClusterId: 'south',
+        kind: 'TRANSFER',
+        phase: 'MIGRATING',
+        guestKind: 'QEMU',
+        token: 'stalled',
+        name: 'gold',
+        sourceVmid: 9000,
+        targetNode: 'north1',
+        method: 'REMOTE_MIGRATE',
+        attempts: 2,
+        errorMessage: 'No route to host',
+      },
+    });
+    const page = await dashboard.open('/links');
+    const row = page.getByRole('table').getByRole('row').last();
+    await row.getByText('Retrying', { exact: true }).waitFor();
+    expect(await row.innerText()).toContain('No route to host');
+  });
 });

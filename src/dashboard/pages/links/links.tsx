@@ -67,6 +67,8 @@ const linksDocument = graphql(`
         id
         name
         percent
+        phase
+        attempts
         errorMessage
         run {
           databaseId
@@ -250,9 +252,14 @@ function formatSelector({ names, tags, pools, vmids }: Link['templates']['exclud
   return [...names, ...tags, ...pools, ...vmids].join(', ');
 }
 
+/** A step keeps its last error after a retry has got past it. */
+function isRetrying({ errorMessage, attempts, phase }: Link['transfers'][number]): boolean {
+  return errorMessage !== null && (attempts > 0 || phase === 'PLANNED' || phase === 'ROLLING_BACK');
+}
+
 function renderState({ paused, transfers }: Link) {
   if (paused) return <span class="tag warn">Paused</span>;
-  if (transfers.some(({ errorMessage }) => errorMessage !== null))
+  if (transfers.some(isRetrying))
     return <span class="tag warn">Retrying</span>;
   return <span class="tag">Enabled</span>;
 }
@@ -261,15 +268,16 @@ function renderTransfers({ transfers }: Link) {
   if (transfers.length === 0) return null;
   return (
     <ul class="lines">
-      {transfers.map(({ id, name, percent, errorMessage, run }) => (
-        <li key={id}>
-          <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
-          <small class="breakable">
-            {(errorMessage !== null && ` Will be retried: ${errorMessage}`) ||
-              (run.waitingFor && ` ${run.waitingFor.message}`)}
-          </small>
-        </li>
-      ))}
+      {transfers.map((transfer) => {
+        const { id, name, percent, errorMessage, run } = transfer;
+        const delay = isRetrying(transfer) ? `Retrying after: ${errorMessage}` : run.waitingFor?.message;
+        return (
+          <li key={id}>
+            <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
+            {delay && <div class="breakable"><small>{delay}</small></div>}
+          </li>
+        );
+      })}
     </ul>
   );
 }
