@@ -254,8 +254,9 @@ describe('what someone has typed is kept', () => {
     expect(await page.getByLabel('Excluded nodes').inputValue()).toBe('');
   });
 
-  test('after a drag, a click beside the dialog or one press of Escape', async () => {
-    await go('/classes/1');
+  test('after a drag, a click beside the dialog, the Back button or one press of Escape', async () => {
+    await go('/classes');
+    await page.getByRole('link', { name: 'Linux' }).click();
     await press('Add students');
     const roster = sheet().getByLabel('Students', { exact: true });
     await roster.fill('Ben Okafor');
@@ -264,6 +265,9 @@ describe('what someone has typed is kept', () => {
     await page.mouse.move(2, 2);
     await page.mouse.up();
     await page.mouse.click(2, 2);
+    const question = page.waitForEvent('dialog');
+    await page.evaluate(() => history.back());
+    await (await question).dismiss();
     await page.keyboard.press('Escape');
     await sheet().getByText('to discard').waitFor();
     expect(await roster.inputValue()).toBe('Ben Okafor');

@@ -1,5 +1,5 @@
 import { combineOutcomes, succeeded, type Outcome } from '../live/outcome.ts';
-import { useGeneralErrors } from './form-errors.tsx';
+import { useFormWording, useGeneralErrors } from './form-errors.tsx';
 import { Errors, Warnings } from './notices.tsx';
 import { isUnreachable, type Preview } from './use-preview.ts';
 
@@ -8,7 +8,7 @@ export function Feedback({ outcome: { userErrors, warnings = [] } }: { outcome: 
   return (
     <div class="feedback">
       <Errors errors={useGeneralErrors(userErrors)} />
-      <Warnings warnings={warnings} />
+      <Warnings warnings={useFormWording(warnings)} />
     </div>
   );
 }

@@ -28,11 +28,16 @@ export function wordError(error: FieldError, fields: readonly FormField[]): stri
   const [opening = '', key = ''] = /^([\w.]+): /.exec(error.message) ?? [];
   const startsWithKey = field && key !== '' && `.${error.field?.join('.')}.`.includes(`.${key}.`);
   const text = field?.rule ?? (startsWithKey ? error.message.slice(opening.length) : error.message);
-  // Only keys such as `keep.days` and `allowFullClones` cannot be ordinary words.
-  const labelled = text.replaceAll(/(?<![\w<"./-])[a-z]+(?:\.[a-z]|[A-Z])[\w.]*\w/g, (word) => {
-    const named = fields.find(({ name }) => name === word);
-    return named ? `“${named.label}”` : word;
-  });
+  const labelled = replaceKeys(text, fields);
   const isPredicate = /^(?:must|is|has|cannot|needs|contains|does) /.test(labelled);
   return field && isPredicate ? endSentence(`${field.label} ${labelled}`) : labelled;
+}
+
+/** Replaces keys such as `keep.days` and `allowFullClones` by their labels. A key such as `pool` is an ordinary word too. */
+export function replaceKeys(text: string, fields: readonly FormField[]): string {
+  return text.replaceAll(/(?<![\w<"./-])[a-z]+(?:\.[a-z]|[A-Z])[\w.]*\w/g, (key) => {
+    const field =
+      fields.find(({ name }) => name === key) ?? fields.find(({ name }) => name.startsWith(`${key}.`));
+    return field ? `“${field.label}”` : key;
+  });
 }

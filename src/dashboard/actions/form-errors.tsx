@@ -4,7 +4,7 @@ import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { Lines } from '../components/plan-lines.tsx';
 import { Advice } from '../components/snippet.tsx';
 import type { FieldError, Outcome } from '../live/outcome.ts';
-import { findField, wordError, type FormField } from './field-errors.ts';
+import { findField, replaceKeys, wordError, type FormField } from './field-errors.ts';
 import { ErrorCommands, revealInDialog } from './notices.tsx';
 
 interface RenderedField extends FormField {
@@ -36,6 +36,12 @@ export function useGeneralErrors(errors: readonly FieldError[]): FieldError[] {
       (error) => !form?.errors.some(({ message }) => message === error.message) || !findField(error, fields),
     )
     .map((error) => ({ ...error, message: wordError(error, fields) }));
+}
+
+/** Returns messages with the labels of the enclosing form in place of the API's keys. */
+export function useFormWording(messages: readonly string[]): string[] {
+  const fields = useContext(FormContext)?.fields.value ?? [];
+  return messages.map((message) => replaceKeys(message, fields));
 }
 
 /** A roster can have an error in every line. */
@@ -86,7 +92,7 @@ export function InvalidFields() {
   if (invalid.size === 0) return null;
   return (
     <div class="notice bad actions">
-      Correct:
+      {invalid.size === 1 ? 'Check this field:' : 'Check these fields:'}
       {[...invalid].map((field) => (
         <button key={field.name} type="button" onClick={field.focus}>
           {field.label}

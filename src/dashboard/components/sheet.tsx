@@ -36,8 +36,16 @@ export function Sheet({ title, children, actions, layout, unsaved, onClose }: Sh
   useEffect(() => {
     if (unsaved === undefined) return undefined;
     const confirmLeaving = (event: Event) => event.preventDefault();
-    addEventListener('beforeunload', confirmLeaving);
-    return () => removeEventListener('beforeunload', confirmLeaving);
+    const confirmGoingBack = (event: NavigateEvent) => {
+      const isBack = event.navigationType === 'traverse' && event.cancelable;
+      if (isBack && !confirm(`Discard ${unsaved}?`)) event.preventDefault();
+    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    addEventListener('beforeunload', confirmLeaving, { signal });
+    // Older browsers lack the Navigation API.
+    window.navigation?.addEventListener('navigate', confirmGoingBack, { signal });
+    return () => listening.abort();
   }, [unsaved]);
   // Selecting text and releasing the button beside the dialog is a click too.
   const closeOutside = (event: MouseEvent) => {

@@ -45,7 +45,8 @@ const codes = {
   LIMIT_REACHED: 'There are already as many webhooks or valid tokens as there can be.',
   LINKED_CLONES_NOT_POSSIBLE: 'The storage does not support linked clones.',
   NOTHING_TO_ROLL_BACK: 'The channel has no previous version that it can be rolled back to.',
-  NOTHING_TO_RETRY: 'The run has no failed or cancelled steps, its retry succeeded, or its class has a later run.',
+  NOTHING_TO_RETRY:
+    'The run has no failed or cancelled steps, its retry succeeded, or its class has a later run.',
   NOT_A_REPLICA: 'The template is not a replica created by Template Hub.',
   NOT_A_TEMPLATE: 'The guest is not a template.',
   NOT_MANAGED: 'Template Hub did not create the guest.',

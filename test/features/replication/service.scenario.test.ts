@@ -115,13 +115,17 @@ test('cancelling a run at the end of a migration leaves no locked guest', async 
 
 test('a rollback that cannot check a storage does not claim that its guest remains', async () => {
   const run = await replicate({ vmids: [9000] });
-  await environment.drive(new Promise(() => undefined), () => guests().some(({ config }) => config['lock'] === 'migrate'));
+  await environment.drive(new Promise(() => undefined), () =>
+    guests().some(({ config }) => config['lock'] === 'migrate'),
+  );
   const fault = { kind: 'node-unreachable', node: 'pve2' } as const;
   await environment.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
   await environment.drive(server.jobs.cancel(run.id));
   await environment.drive(server.jobs.finished(run.id));
   const [step] = (await environment.drive(server.jobs.steps(run.id))) ?? [];
-  expect(step?.errorMessage).toMatch(/could not confirm that guest 100 and its disks are gone: .*pve2.*[^)]$/);
+  expect(step?.errorMessage).toMatch(
+    /could not confirm that guest 100 and its disks are gone: .*pve2.*[^)]$/,
+  );
 });
 
 test('the replication service rejects invalid requests', async () => {

@@ -259,8 +259,7 @@ function isRetrying({ errorMessage, attempts, phase }: Link['transfers'][number]
 
 function renderState({ paused, transfers }: Link) {
   if (paused) return <span class="tag warn">Paused</span>;
-  if (transfers.some(isRetrying))
-    return <span class="tag warn">Retrying</span>;
+  if (transfers.some(isRetrying)) return <span class="tag warn">Retrying</span>;
   return <span class="tag">Enabled</span>;
 }
 
@@ -274,7 +273,11 @@ function renderTransfers({ transfers }: Link) {
         return (
           <li key={id}>
             <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
-            {delay && <div class="breakable"><small>{delay}</small></div>}
+            {delay && (
+              <div class="breakable">
+                <small>{delay}</small>
+              </div>
+            )}
           </li>
         );
       })}
