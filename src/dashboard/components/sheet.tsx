@@ -24,6 +24,7 @@ export function Sheet({ title, children, actions, layout, unsaved, onClose }: Sh
   const isRemoved = useRef(false);
   const isPressedOutside = useRef(false);
   const [isWarned, setWarned] = useState(false);
+  useLeavingConfirmation(unsaved);
   useEffect(() => dialog.current?.showModal(), []);
   // Only a dialog that is closed before it is removed returns the focus to the element that opened it.
   useLayoutEffect(() => {
@@ -33,20 +34,18 @@ export function Sheet({ title, children, actions, layout, unsaved, onClose }: Sh
       element?.close();
     };
   }, []);
-  useEffect(() => {
-    if (unsaved === undefined) return undefined;
-    const confirmLeaving = (event: Event) => event.preventDefault();
-    const confirmGoingBack = (event: NavigateEvent) => {
-      const isBack = event.navigationType === 'traverse' && event.cancelable;
-      if (isBack && !confirm(`Discard ${unsaved}?`)) event.preventDefault();
+  // A page cannot always refuse the cancel event, but it can refuse the key that causes it.
+  useLayoutEffect(() => {
+    if (unsaved === undefined || isWarned) return undefined;
+    const warn = (event: KeyboardEvent) => {
+      const focused = document.activeElement?.closest('dialog') ?? dialog.current;
+      if (event.key !== 'Escape' || focused !== dialog.current) return;
+      event.preventDefault();
+      setWarned(true);
     };
-    const listening = new AbortController();
-    const { signal } = listening;
-    addEventListener('beforeunload', confirmLeaving, { signal });
-    // Older browsers lack the Navigation API.
-    window.navigation?.addEventListener('navigate', confirmGoingBack, { signal });
-    return () => listening.abort();
-  }, [unsaved]);
+    addEventListener('keydown', warn);
+    return () => removeEventListener('keydown', warn);
+  }, [unsaved, isWarned]);
   // Selecting text and releasing the button beside the dialog is a click too.
   const closeOutside = (event: MouseEvent) => {
     const isOutside = isPressedOutside.current && event.target === dialog.current;
@@ -94,4 +93,22 @@ export function Sheet({ title, children, actions, layout, unsaved, onClose }: Sh
       </div>
     </dialog>
   );
+}
+
+/** Lets the user confirm a reload, closing the tab or going back, while something is unsaved. */
+function useLeavingConfirmation(unsaved: string | undefined): void {
+  useEffect(() => {
+    if (unsaved === undefined) return undefined;
+    const confirmLeaving = (event: Event) => event.preventDefault();
+    const confirmGoingBack = (event: NavigateEvent) => {
+      const isBack = event.navigationType === 'traverse' && event.cancelable;
+      if (isBack && !confirm(`Discard ${unsaved}?`)) event.preventDefault();
+    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    addEventListener('beforeunload', confirmLeaving, { signal });
+    // Older browsers lack the Navigation API.
+    window.navigation?.addEventListener('navigate', confirmGoingBack, { signal });
+    return () => listening.abort();
+  }, [unsaved]);
 }
