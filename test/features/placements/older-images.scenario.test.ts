@@ -157,12 +157,12 @@ describe('copies made by hand before the first scan stay one template', () => {
     const request = {
       cluster: 'lab',
       method: 'POST',
-      path: '/api2/json/nodes/pve1/qemu/300/migrate',
+      path: '/api2/json/nodes/pve3/qemu/302/migrate',
       headers,
     };
     await site.hub.waitFor(site.simulator.handle({ ...request, body: 'target=pve4' }));
     await site.settle();
-    await expectOneReplica(site, 'pve1');
+    await expectOneReplica(site, 'pve3');
   });
 
   test('if a node was off during that scan', async () => {
