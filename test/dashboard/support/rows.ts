@@ -25,6 +25,7 @@ export function createRun(overrides: Partial<RunRow> = {}): RunRow {
     startedAt: moment,
     finishedAt: null,
     cancelRequestedAt: null,
+    retryRunId: null,
     estimatedEndAt: null,
     percent: 0,
     bytesDone: 0,
