@@ -147,6 +147,7 @@ export {
   builtTemplates,
   findUnknownPolicyNames,
   InvalidPolicyError,
+  listScheduleWarnings,
   validatePolicy,
 } from './policy/validation.ts';
 export {

@@ -9,11 +9,18 @@ import {
 } from '../../jobs/index.ts';
 import {
   findUnknownPolicyNames,
+  listScheduleWarnings,
   validatePolicy,
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../placements/index.ts';
-import { applyFilePause, applyPause, assertSamePolicy, readPolicies } from './effective-policy.ts';
+import {
+  applyFilePause,
+  applyPause,
+  assertSamePolicy,
+  readPolicies,
+  readPolicy,
+} from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
@@ -31,12 +38,13 @@ export async function setPolicy(
 ): Promise<PolicyChangeResult> {
   const { clusterId, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
-  const policy = validatePolicy(change.policy);
+  const policy = validatePolicy(change.policy, await readPolicy(engine, clusterId));
   const effective = applyFilePause(engine, clusterId, policy);
   const pauseWarnings =
     effective.paused === policy.paused
       ? []
       : [`Replication of ${clusterId} stays paused until you remove "paused: true" from the clusters file`];
+  const warnings = [...pauseWarnings, ...listScheduleWarnings(policy)];
   if (dryRun) {
     const [plan] = await previewPlan(engine, { clusterId }, await applyPause(engine, clusterId, policy));
     return {
@@ -44,7 +52,7 @@ export async function setPolicy(
       policy: effective,
       source: 'STORED',
       plan,
-      warnings: [...pauseWarnings, ...(plan?.warnings ?? [])],
+      warnings: [...warnings, ...(plan?.warnings ?? [])],
     };
   }
   const storedAt = await storePolicy(engine, { ...change, policy });
@@ -54,7 +62,7 @@ export async function setPolicy(
     policy: effective,
     source: 'STORED',
     storedAt,
-    warnings: [...pauseWarnings, ...(await checkPolicyNames(engine, clusterId, policy))],
+    warnings: [...warnings, ...(await checkPolicyNames(engine, clusterId, policy))],
   };
 }
 

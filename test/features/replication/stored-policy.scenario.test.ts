@@ -85,11 +85,19 @@ test('an invalid policy cannot be saved', async () => {
   expect(await plan(server)).toMatchObject({ pve2: 'EXCLUDED' });
 });
 
-test('a stored policy whose schedule never fires still applies, but cannot be saved again', async () => {
+test('a stored policy whose schedule never fires still applies, and can be changed in other ways', async () => {
   const policy = { nodes: { exclude: ['pve3'] }, schedule: '0 2 30 2 *' };
   await server.store.prisma.replicationPolicy.create({ data: { clusterId, policy: JSON.stringify(policy) } });
   expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'WAITING', pve3: 'EXCLUDED' });
-  await expect(server.replicator.setPolicy({ clusterId, policy })).rejects.toMatchObject({
-    code: 'INVALID_POLICY',
-  });
+  const { replicator } = server;
+  const sourceVmids = (await server.store.prisma.template.findMany()).map(({ vmid }) => vmid);
+  await environment.drive(
+    replicator.removeReplicas({ clusterId, sourceVmids, excludeSources: true, trigger: 'MUTATION' }),
+  );
+  expect(await plan(server)).not.toMatchObject({ pve2: 'WAITING' });
+  const resumed = await environment.drive(replicator.setPolicy({ clusterId, policy }));
+  expect(resumed?.warnings).toEqual([expect.stringContaining(policy.schedule)]);
+  await expect(
+    replicator.setPolicy({ clusterId, policy: { ...policy, schedule: '0 2 31 2 *' } }),
+  ).rejects.toMatchObject({ code: 'INVALID_POLICY' });
 });

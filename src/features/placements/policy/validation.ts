@@ -3,7 +3,7 @@ import { matchesGlob } from '../../../lib/glob.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { plainMessages } from '../../../lib/validation.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from './policy.ts';
+import { replicationPolicySchema, storedPolicySchema, type ReplicationPolicy } from './policy.ts';
 
 export interface PolicyIssue {
   /** Path within the policy, such as `['limits', 'perCluster']`. Empty for the policy as a whole. */
@@ -22,13 +22,28 @@ export class InvalidPolicyError extends HubError {
   }
 }
 
-/** Validates a policy and applies the defaults. @throws {InvalidPolicyError} Lists every issue. */
-export function validatePolicy(input: unknown): ReplicationPolicy {
-  const result = replicationPolicySchema.safeParse(input, plainMessages);
+/**
+ * Validates a policy and applies the defaults.
+ *
+ * @param replaced - The policy in effect. Its schedule may stay even if it never fires, so that other changes succeed.
+ * @throws {InvalidPolicyError} Lists every issue.
+ */
+export function validatePolicy(input: unknown, replaced?: ReplicationPolicy): ReplicationPolicy {
+  const keepsSchedule = replaced !== undefined && Object(input).schedule === replaced.schedule;
+  const result = (keepsSchedule ? storedPolicySchema : replicationPolicySchema).safeParse(
+    input,
+    plainMessages,
+  );
   if (result.success) return result.data;
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),
   );
+}
+
+/** Warns if a policy has kept a schedule that never fires. */
+export function listScheduleWarnings({ schedule }: ReplicationPolicy): string[] {
+  if (replicationPolicySchema.shape.schedule.safeParse(schedule).success) return [];
+  return [`The policy's schedule "${schedule}" does not recur. Correct it or remove it.`];
 }
 
 /** The cluster resources that a policy can refer to. */
