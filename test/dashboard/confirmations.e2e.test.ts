@@ -1,6 +1,6 @@
 /** Tests that a dialog does what it names, or is refused, if someone else acts while it is open. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildClassWorld, clusterId, original } from '../features/classes/support/class-world.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
@@ -128,4 +128,77 @@ test('the reset of a student is refused after the VM was given to someone else',
   await sheet().getByText('The work of Ben will be lost').waitFor();
   await confirm('Reset VM');
   expect(dashboard.violations).toEqual([]);
+});
+
+/** Lets the next request of a mutation reach the server, and drops the response. */
+async function loseNextResponse(mutation: string): Promise<void> {
+  let isLost = false;
+  await page.route('**/graphql', async (route) => {
+    const body = route.request().postData() ?? '';
+    if (isLost || !body.includes(`${mutation}(`) || body.includes('"dryRun":true')) return route.continue();
+    isLost = true;
+    await route.fetch();
+    return route.abort();
+  });
+  onTestFinished(() => page.unrouteAll());
+}
+
+test('a rollback that is repeated after a lost response says that the first may have taken effect', async () => {
+  for (const version of Object.keys(versions)) await promote(version, 'edge');
+  await page.goto(`${dashboard.url}/families/web`);
+  await page.getByRole('button', { name: 'Roll back edge' }).click();
+  await loseNextResponse('rollbackChannel');
+  await button('Roll back to 2.0.0').click();
+  await sheet().getByText('the outcome is unknown').waitFor();
+  await button('Roll back to 2.0.0').click();
+  await sheet().getByText('Your earlier request may have taken effect').waitFor();
+  expect(await resolve('edge')).toBe(versions['2.0.0']);
+});
+
+test('a promotion shows its warnings first, and is refused after each change by someone else', async () => {
+  await promote('2.1.0', 'next');
+  await page.goto(`${dashboard.url}/families/web`);
+  await page
+    .getByRole('table', { name: 'Versions' })
+    .getByRole('row')
+    .filter({ hasText: '7190' })
+    .getByRole('button', { name: 'Promote' })
+    .click();
+  await sheet().getByLabel('Channel').fill('next');
+  const force = sheet().getByLabel('Promote even if');
+  if (await force.isVisible()) await force.check();
+  await sheet()
+    .getByText(/pve2 .* no copy of version 1\.9\.0/)
+    .waitFor();
+  await waitForPreview('Promote');
+  await promote('2.0.0', 'next');
+  await expectRefusal('Promote');
+  await waitForPreview('Promote');
+  await promote('2.0.0', 'other');
+  await sheet().locator('option[value=other]').waitFor({ state: 'attached' });
+  await expectRefusal('Promote');
+  await confirm('Promote');
+  expect(await resolve('next')).toBe(versions['1.9.0']);
+});
+
+test('a class does not get the name of another, by a reload after a lost response or by renaming', async () => {
+  const name = page.getByLabel('Name', { exact: true });
+  const create = page.getByRole('button', { name: 'Create class' });
+  await page.goto(`${dashboard.url}/classes?new=yes`);
+  await name.fill('Networks');
+  await page.getByLabel('Students', { exact: true }).fill('2');
+  await loseNextResponse('createClass');
+  await create.click();
+  await page.getByText('the outcome is unknown').waitFor();
+  await page.reload();
+  await create.click();
+  await page.getByText('A class named “Networks” already exists').waitFor();
+  expect(await dashboard.hub().store.prisma.class.count({ where: { name: 'Networks' } })).toBe(1);
+
+  await page.goto(`${dashboard.url}/classes/1`);
+  await page.getByRole('button', { name: 'More actions' }).first().click();
+  await page.getByRole('button', { name: 'Edit class' }).click();
+  await name.fill('networks');
+  await button('Save class').click();
+  await sheet().getByText('A class named “Networks” already exists').waitFor();
 });

@@ -1,7 +1,15 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { fail, hasFailed, isStale, succeeded, type Outcome } from '../live/outcome.ts';
-import { refetchAll } from '../live/queries.ts';
+import {
+  fail,
+  hasFailed,
+  isStale,
+  isUnknown,
+  succeeded,
+  toRepetitionOutcome,
+  type Outcome,
+} from '../live/outcome.ts';
+import { refetchAllAfterChange } from '../live/queries.ts';
 import { attempt } from './attempt.ts';
 import { showOutcome } from './toasts.tsx';
 
@@ -25,22 +33,33 @@ const conflictMessage =
 export function useAction({ showsFailure = false }: ActionOptions = {}) {
   const [state, setState] = useState({ isBusy: false, failure: succeeded });
   const key = useRef(createKey());
+  const mayHaveTakenEffect = useRef(false);
   const isMounted = useRef(true);
   useLayoutEffect(() => () => void (isMounted.current = false), []);
-  /** @param success - The toast's message. Without it, only warnings are announced. */
+  /**
+   * Runs an action. If the server refuses it because something has changed, resolves once the page shows the change.
+   *
+   * @param success - The toast's message. Without it, only warnings are announced.
+   */
   const run = async (action: Action, success?: string): Promise<Outcome> => {
     setState({ isBusy: true, failure: succeeded });
     const response = await attempt(() => action({ idempotencyKey: key.current }));
     const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
-    const outcome = isConflict ? fail(conflictMessage) : response;
+    const reworded = mayHaveTakenEffect.current ? toRepetitionOutcome(response) : response;
+    const outcome = isConflict ? fail(conflictMessage) : reworded;
     if (isConflict || !hasFailed(outcome)) key.current = createKey();
-    if (isStale(outcome)) refetchAll();
+    if (isUnknown(outcome)) mayHaveTakenEffect.current = true;
+    else if (isConflict || isStale(outcome) || !hasFailed(outcome)) mayHaveTakenEffect.current = false;
     // The user may have closed the form in the meantime.
     const isShownInForm = showsFailure && isMounted.current && hasFailed(outcome);
     if (!isShownInForm) showOutcome(outcome, success);
     else if (outcome.runNumbers?.length)
       showOutcome({ ...succeeded, runNumbers: outcome.runNumbers }, 'Only a part of the work has started.');
-    setState({ isBusy: false, failure: isShownInForm ? outcome : succeeded });
+    setState({ isBusy: isStale(outcome), failure: isShownInForm ? outcome : succeeded });
+    if (isStale(outcome)) {
+      await refetchAllAfterChange();
+      setState((before) => ({ ...before, isBusy: false }));
+    }
     return outcome;
   };
   const clear = () =>

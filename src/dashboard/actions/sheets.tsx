@@ -2,7 +2,7 @@ import { TriangleAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
-import { combineOutcomes, hasFailed, isStale, type Outcome } from '../live/outcome.ts';
+import { combineOutcomes, hasFailed, isStale, isUnknown, type Outcome } from '../live/outcome.ts';
 import { useAction } from './action.tsx';
 import { getButtonClass } from './button-class.ts';
 import { Feedback, PreviewFeedback } from './feedback.tsx';
@@ -74,7 +74,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     );
     if (!hasFailed(outcome)) onClose();
     // After a lost response, the plan must stay, so that the same request can be repeated.
-    else if (outcome.userErrors.every(({ code }) => code !== 'OUTCOME_UNKNOWN')) preview.reload();
+    else if (!isUnknown(outcome)) preview.reload();
   };
   const confirmName = plan === null ? undefined : nameToConfirm?.(plan);
   const hasChanges = plan !== null && (hasWork?.(plan) ?? !hasFailed(preview));
@@ -119,9 +119,9 @@ function useEdited() {
   return { unsaved, markEdited: () => setUnsaved('your changes') };
 }
 
-interface FormSheetProps extends ConfirmationProps {
+export interface FormSheetProps extends ConfirmationProps {
   readonly children?: ComponentChildren;
-  /** The current digest of the object to change. `action` gets the one with which the dialog opened. */
+  /** The current digest of the object to change. `action` gets the one with which the dialog opened, or which followed a refusal. */
   readonly digest?: string;
   action(request: { readonly idempotencyKey: string; readonly expectedDigest?: string }): Promise<Outcome>;
   /** Disables the submit button. */
@@ -134,14 +134,13 @@ export function FormSheet(props: FormSheetProps) {
   const { isBusy, failure, run } = useAction({ showsFailure: true });
   const { unsaved, markEdited } = useEdited();
   const form = useId();
-  const opened = useRef<{ digest?: string; wasRefused?: boolean }>({}).current;
-  opened.digest ??= digest;
+  const [pinned, setPinned] = useState<{ digest?: string }>({});
+  pinned.digest ??= digest;
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    // After a refusal, the user knows of the change, and confirms what the page shows by then.
-    const expectedDigest = opened.wasRefused ? digest : opened.digest;
-    const outcome = await run((request) => action({ ...request, expectedDigest }), success);
-    opened.wasRefused ||= isStale(outcome);
+    const outcome = await run((request) => action({ ...request, expectedDigest: pinned.digest }), success);
+    // The page has been refetched, so the next render pins the state that the user is told to review.
+    if (isStale(outcome)) setPinned({});
     if (!hasFailed(outcome)) onClose();
   };
   const button = (

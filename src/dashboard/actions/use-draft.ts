@@ -1,6 +1,6 @@
 import { useMemo, useReducer } from 'preact/hooks';
 import { readDraft, writeDraft, type Edits } from '../live/drafts.ts';
-import { session } from '../live/session.ts';
+import { session, userId } from '../live/session.ts';
 
 export interface Draft<Form> {
   /** The saved values with the user's edits. A field that the user has not edited follows the server. */
@@ -19,9 +19,9 @@ export interface Draft<Form> {
  * @param name - Identifies the form and its subject, such as `policy lab`.
  */
 export function useDraft<Form extends object>(name: string, saved: Form): Draft<Form> {
-  const { viewer, server } = session.state.value.data ?? {};
+  const { server } = session.state.value.data ?? {};
   // Another release may have other fields.
-  const key = JSON.stringify([server?.version, viewer?.name, name]);
+  const key = JSON.stringify([server?.version, userId.value, name]);
   const state = useMemo(() => {
     const edits = readDraft<Form>(key);
     return { edits, isRestored: Object.keys(edits).length > 0 };

@@ -4,6 +4,7 @@
 export type Edits<Form> = { readonly [Name in keyof Form]?: { from: Form[Name]; to: Form[Name] } };
 
 const prefix = 'template-hub-draft ';
+const ownerKey = `${prefix}owner`;
 
 export function readDraft<Form>(key: string): Edits<Form> {
   return JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}');
@@ -17,6 +18,13 @@ export function writeDraft<Form>(key: string, edits: Edits<Form>): void {
     // A form that exceeds the browser's quota must still be usable.
     if (!(error instanceof DOMException)) throw error;
   }
+}
+
+/** Deletes the drafts if they belong to another user. A user whose session has expired gets them back by signing in. */
+export function claimDrafts(userId: string): void {
+  if (sessionStorage.getItem(ownerKey) === userId) return;
+  clearDrafts();
+  sessionStorage.setItem(ownerKey, userId);
 }
 
 export function clearDrafts(): void {

@@ -35,6 +35,22 @@ export function isStale({ userErrors }: Outcome): boolean {
   return userErrors.some(({ code }) => code === 'STATE_CHANGED');
 }
 
+/** Returns whether a request has failed in a way that does not tell whether it took effect. */
+export function isUnknown({ userErrors }: Outcome): boolean {
+  return userErrors.some(({ code }) => code === 'OUTCOME_UNKNOWN');
+}
+
+const repetitionMessage =
+  'Your earlier request may have taken effect: what you confirmed has changed since, so the request was not repeated. Check the new state, and confirm again only if you want a further change.';
+
+/** Rewords the refusal of a request that repeats one with an unknown outcome, which may itself have made the change. */
+export function toRepetitionOutcome(outcome: Outcome): Outcome {
+  const userErrors = outcome.userErrors.map((error) =>
+    error.code === 'STATE_CHANGED' ? { ...error, message: repetitionMessage } : error,
+  );
+  return { ...outcome, userErrors };
+}
+
 /** Joins the outcomes of the requests of one action, without repeating a message. */
 export function combineOutcomes(...outcomes: readonly Partial<Outcome>[]): Outcome {
   const errors = outcomes.flatMap(({ userErrors = [] }) => userErrors);

@@ -42,6 +42,8 @@ const clusterPollMs = 5 * 60_000;
 interface ActiveQuery {
   onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
   refetch(): Promise<void>;
+  /** Fetches again after any request in flight, whose response may predate a change. */
+  refetchAfterChange(): Promise<void>;
   /** Schedules a refetch after a short delay. Repeated calls during the delay are coalesced. */
   scheduleRefetch(): void;
 }
@@ -86,15 +88,16 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
     }
   };
   const refetch = (): Promise<void> => (inFlight ??= load());
+  const refetchAfterChange = (): Promise<void> => (inFlight ?? Promise.resolve()).then(refetch);
   const scheduleRefetch = (): void => {
     timer ??= setTimeout(() => {
       timer = undefined;
-      // An in-flight response may predate the change, so wait for it and fetch again.
-      void (inFlight ?? Promise.resolve()).then(refetch);
+      void refetchAfterChange();
     }, refetchDelayMs);
   };
   const self: ActiveQuery = {
     refetch,
+    refetchAfterChange,
     scheduleRefetch,
     onActivity: (activity, changedKinds) => {
       if (inFlight) pendingEvents.push(activity);
@@ -129,6 +132,11 @@ export function notifyQueries(activity: Activity, kinds: ReadonlySet<ActivityKin
 /** Refetches every active query immediately. */
 export function refetchAll(): void {
   for (const query of activeQueries) void query.refetch();
+}
+
+/** Refetches every active query, and resolves when each has a response that is newer than this call, or has failed. */
+export async function refetchAllAfterChange(): Promise<void> {
+  await Promise.all([...activeQueries].map((query) => query.refetchAfterChange()));
 }
 
 /** Refetches every active query after a short delay, so that the initial render finishes first. */

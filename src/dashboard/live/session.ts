@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { readRefusal, send, unreachableMessage } from './client.ts';
 import { isSignedOut } from './connection.ts';
-import { clearDrafts } from './drafts.ts';
+import { claimDrafts, clearDrafts } from './drafts.ts';
 import { graphql, type ResultOf } from './graphql.ts';
 import { fail, succeeded, type Outcome } from './outcome.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
@@ -12,6 +12,7 @@ const sessionDocument = graphql(`
   query Session {
     viewer {
       name
+      callerId
       role
       isAnonymous
       clusterIds
@@ -38,12 +39,16 @@ type Session = ResultOf<typeof sessionDocument> & Partial<ResultOf<typeof linksD
 const roles = ['VIEWER', 'TEACHER', 'OPERATOR', 'ADMIN'] as const;
 type Role = (typeof roles)[number];
 
+/** Several tokens can have one name. Only the built-in administrators have no ID. */
+const getUserId = ({ callerId, name }: Session['viewer']): string => callerId ?? name;
+
 /** The current user and server information. Refetched after sign-in and when a cluster changes. */
 export const session = createLiveQuery<Session>({
   kinds: ['clusters'],
   isDeferred: true,
   fetch: async (onPartial) => {
     const data = await send(sessionDocument, {});
+    claimDrafts(getUserId(data.viewer));
     // Teachers may not ask for links, and no page has to wait for the answer.
     if (data.viewer.role === 'TEACHER') return data;
     onPartial(data);
@@ -52,6 +57,9 @@ export const session = createLiveQuery<Session>({
 });
 
 const sessionData = computed(() => session.state.value.data);
+
+/** Identifies the current user. Undefined until the session has loaded. */
+export const userId = computed(() => sessionData.value && getUserId(sessionData.value.viewer));
 
 /** Whether the server is in offline mode, which disables all actions. */
 export const isReadOnly = computed(() => sessionData.value?.server.mode === 'OFFLINE');
@@ -75,8 +83,8 @@ export const isHubAdmin = computed(() => {
 
 /** Changes when a sign-in changes what the user may see. What a page holds must not outlast it. */
 export const accessKey = computed(() => {
-  const { role, clusterIds, name } = sessionData.value?.viewer ?? {};
-  return JSON.stringify([role, clusterIds, role === 'TEACHER' && name]);
+  const { role, clusterIds } = sessionData.value?.viewer ?? {};
+  return JSON.stringify([role, clusterIds, role === 'TEACHER' && userId.value]);
 });
 
 export const hasLinks = computed(() => Boolean(sessionData.value?.links?.length));

@@ -36,6 +36,7 @@ export const classDocument = graphql(
         sourceVmid
         sourceName
         owner
+        ownerId
         canManage
         start
         allowFullClones

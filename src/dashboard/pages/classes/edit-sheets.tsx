@@ -3,7 +3,9 @@ import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { mutate } from '../../live/client.ts';
+import { hasFailed } from '../../live/outcome.ts';
 import { classFieldTexts } from './class-form.ts';
+import { checkClassName } from './class-names.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
@@ -19,7 +21,12 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
     allowFullClones,
   });
   const bind = bindForm(form, setForm, classFieldTexts);
-  const save = () => {
+  const save = async () => {
+    // A class that already shares its name must remain editable.
+    if (form.name.trim() !== name) {
+      const check = await checkClassName({ ...classView, name: form.name });
+      if (hasFailed(check)) return check;
+    }
     // Setting the access needs every VM's node to be online, which the other settings do not.
     const access = form.teacherAccess === (teacherAccess ?? '') ? null : form.teacherAccess.trim();
     const input = {

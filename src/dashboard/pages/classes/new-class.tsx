@@ -1,4 +1,5 @@
 import { useLocation } from 'preact-iso/router';
+import { useRef } from 'preact/hooks';
 import type { Action } from '../../actions/action.tsx';
 import { bindForm, CheckField, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { PageForm } from '../../actions/page-form.tsx';
@@ -10,7 +11,7 @@ import { mutate } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { fail, hasFailed } from '../../live/outcome.ts';
 import { useLiveQuery } from '../../live/queries.ts';
-import { isTeacher } from '../../live/session.ts';
+import { isTeacher, session } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { useClusterNames, useClusters } from '../../live/use-clusters.ts';
 import { originalsQuery } from '../templates/originals.ts';
@@ -23,6 +24,7 @@ import {
   toClassInput,
   type ClassInput,
 } from './class-form.ts';
+import { checkClassName } from './class-names.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
 import { RosterField } from './roster-field.tsx';
@@ -82,9 +84,18 @@ function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
     delay: debounceMs,
   });
 
+  /** The name in a request that got no response. Repeating it returns the class that it may have created. */
+  const pendingName = useRef<string | undefined>(undefined);
   const create: Action = async ({ idempotencyKey }) => {
     if (!input) return fail('Choose a template.', 'source');
+    if (input.name !== pendingName.current) {
+      const ownerId = session.state.value.data?.viewer.callerId ?? null;
+      const check = await checkClassName({ name: input.name, ownerId });
+      if (hasFailed(check)) return check;
+    }
+    pendingName.current = input.name;
     const payload = await mutate(createClassDocument, { ...input, idempotencyKey });
+    pendingName.current = undefined;
     // With a teacher VM, the page of the new class offers two ways to deploy. Otherwise, open the dialog.
     const search = form.teacherMachine ? '' : '?deploy=yes';
     if (payload.class) route(withBasePath(`/classes/${payload.class.databaseId}${search}`));

@@ -16,6 +16,7 @@ import {
   type FamilyForm,
 } from './documents.ts';
 import { previewRetreat, type ChannelRollback } from './retreat-preview.ts';
+import { usePromotionPreview } from './use-promotion-preview.ts';
 
 /** An action on a family. `subject` is the name of the affected channel or version. */
 export interface FamilyAction {
@@ -100,6 +101,9 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   const { target, revoked, pinned = [], moves = [], fallback } = preview.plan ?? {};
   const removed = family.channels.filter(({ name }) => kind === 'removeChannel' && name === subject);
   const channel = form.channel.trim();
+  const promotion = { family: family.name, version: subject, channel, force: form.force, isReady };
+  const promotionPreview = usePromotionPreview(kind === 'promote' ? promotion : undefined);
+  const shownPreview = kind === 'promote' ? promotionPreview : preview;
   const createsChannel =
     kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
   const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
@@ -108,7 +112,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
     const baseInput = { family: family.name, reason };
     const confirmed = { ...baseInput, expectedDigest: isPreviewed ? preview.digest : expectedDigest };
     const outcome = await request({ kind, subject }, form, confirmed);
-    if (isStale(outcome)) preview.reload();
+    if (isStale(outcome)) shownPreview.reload();
     if (hasFailed(outcome) || !form.rollBack) return outcome;
     return combineOutcomes(outcome, ...(await rollBackRevoked(moves, form, baseInput)));
   };
@@ -116,7 +120,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
     <FormSheet
       title={titles[kind](subject)}
       start={target ? `Roll back to ${target}` : start}
-      isIncomplete={isPreviewed && (preview.isLoading || !preview.plan)}
+      isIncomplete={(isPreviewed || kind === 'promote') && (shownPreview.isLoading || !shownPreview.plan)}
       digest={family.digest}
       success={successMessages[kind](subject)}
       warning={
@@ -146,7 +150,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
       {createsChannel && (
         <p class="notice warn">The channel “{channel}” does not exist yet and will be created.</p>
       )}
-      <PreviewFeedback preview={preview} />
+      <PreviewFeedback preview={shownPreview} />
       {moves.length > 0 && (
         <CheckField
           {...bind('rollBack')}

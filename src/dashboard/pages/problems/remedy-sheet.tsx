@@ -6,7 +6,7 @@ import { mutation } from '../../live/graphql.ts';
 import { hasFailed } from '../../live/outcome.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { RecoverSheet } from '../templates/recover-sheet.tsx';
-import { useTemplateDigest } from '../templates/use-template-digest.ts';
+import { TemplateSheet } from '../templates/template-sheet.tsx';
 
 interface RemedySheetProps {
   /** The name of the mutation. */
@@ -54,12 +54,11 @@ export function RemedySheet(props: RemedySheetProps) {
 }
 
 function TemplateRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
-  const digest = useTemplateDigest(String(input['clusterId']), Number(input['vmid']));
   return (
-    <FormSheet
+    <TemplateSheet
       {...sheet}
-      digest={digest}
-      action={({ expectedDigest }) => execute(name, { ...input, expectedDigest })}
+      template={{ clusterId: String(input['clusterId']), vmid: Number(input['vmid']) }}
+      action={(expectedDigest) => execute(name, { ...input, expectedDigest })}
     />
   );
 }

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
-import { ActionSheet, FormSheet, type ActionRequest } from '../../actions/sheets.tsx';
+import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import type { PreviewResult } from '../../actions/use-preview.ts';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { Commands } from '../../components/snippet.tsx';
@@ -8,7 +8,7 @@ import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
-import { useTemplateDigest } from './use-template-digest.ts';
+import { TemplateSheet } from './template-sheet.tsx';
 
 const replicateDocument = graphql(mutation('replicate', 'plans { ...Plan }'), [planFields]);
 
@@ -77,22 +77,21 @@ export function DiscardEditsSheet({
   vmid: number;
   onClose: () => void;
 }) {
-  const digest = useTemplateDigest(input.clusterId ?? '', input.vmid);
   return (
-    <FormSheet
+    <TemplateSheet
       title={`Discard the edits to ${name} (${input.vmid})`}
       start="Discard edits"
       isDestructive
       success="The edits are being discarded."
-      digest={digest}
-      action={({ expectedDigest }) => mutate(discardEditsDocument, { ...input, expectedDigest })}
+      template={{ clusterId: input.clusterId ?? '', vmid: input.vmid }}
+      action={(expectedDigest) => mutate(discardEditsDocument, { ...input, expectedDigest })}
       onClose={onClose}
     >
       <p>
         The edits to this copy will be lost. Its settings are reset to those of the original or, if that is
         not possible, it is replaced with a new copy.
       </p>
-    </FormSheet>
+    </TemplateSheet>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Prisma, PrismaClient } from '../../../../prisma/types.ts';
 import type * as stored from '../../../../prisma/types.ts';
 import { actorContains, isActorNamed } from '../../../access/actor-search.ts';
-import { isLocalCaller, type Caller } from '../../../access/caller.ts';
+import { getCallerId, isLocalCaller, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { isDefined, translateOperators, validateFilterValues } from '../../reads/filters.ts';
 import { newestFirst, pageComplexity, resolvePage } from '../../reads/pagination.ts';
@@ -99,6 +99,12 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
   description: 'The identity and permissions of the caller.',
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the token or signed-in user.' }),
+    callerId: t.string({
+      nullable: true,
+      description:
+        'Identifies the caller, as `token:<database ID>` or `oidc:<subject>`. Names are not unique. Null for `API_TOKEN`, and if authentication is off.',
+      resolve: (caller) => getCallerId(caller),
+    }),
     role: t.expose('role', { type: AccessRole, description: "The caller's role." }),
     isAnonymous: t.boolean({
       description: 'Whether the caller has access without credentials because authentication is off.',

@@ -292,6 +292,10 @@ builder.prismaObjectFields('Class', (t) => ({
     nullable: true,
     description: 'Name of the user or token that owns the class.',
   }),
+  ownerId: t.exposeString('ownerId', {
+    nullable: true,
+    description: 'The `Viewer.callerId` of the owner. Null if the class has no owner.',
+  }),
   canManage: t.boolean({
     select: { ownerId: true },
     description: 'Whether the caller may change the class, as its owner or as an administrator.',
