@@ -22,7 +22,8 @@ export async function noticeFirewallEdit(
   const record = parseInheritance(row.inheritance);
   if (!isCopyRow(row) || !('firewall' in record.values)) return false;
   const current = await readFirewall(context, address);
-  if (listDifferingDigests(current, record.values).length === 0) return false;
+  // The baseline still shows an edit that another step has just recorded.
+  if (listDifferingDigests(current, record.baseline ?? record.values).length === 0) return false;
   const inheritance = JSON.stringify({ ...record, values: { ...record.values, ...current } });
   // `lastVerifiedAt` prevents a scan that started earlier from overwriting the row.
   const data = { inheritance, lastVerifiedAt: new Date(context.clock.now()) };
