@@ -6,6 +6,7 @@ import { findNodeExclusion, type ReplicationPolicy, type ServedTemplate } from '
 import type { RecordedScan } from '../replication/index.ts';
 import { createAccessCheck } from './access-monitor.ts';
 import { createBridgeCheck } from './bridge-monitor.ts';
+import { findMissingPasswordPrivileges, listComparedVmids, listUnreadPasswords } from './checks/passwords.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
@@ -59,11 +60,16 @@ export function createReadinessMonitor(sources: {
 
 /** @param known - Findings that can be reused, because building their commands takes several requests. */
 async function checkPrivileges(
-  { client, signal }: RecordedScan,
+  scan: RecordedScan,
   { use, pool }: { use: FeatureUse; pool?: string },
   known: readonly ScanFinding[],
 ): Promise<ScanFinding[]> {
-  const missing = findMissingFeaturePrivileges(use, await getPermissions(client, { signal }), pool);
+  const { client, signal } = scan;
+  const held = await getPermissions(client, { signal });
+  const missing = [
+    ...findMissingFeaturePrivileges(use, held, pool),
+    ...findMissingPasswordPrivileges(await readUncomparedPasswords(scan), held),
+  ];
   const findings = [...Map.groupBy(missing, ({ purpose }) => purpose)].map(async ([feature, needs]) => {
     const cause: Cause = {
       type: 'privileges',
@@ -86,7 +92,20 @@ async function checkPrivileges(
         ? commands.map((command) => ({ node: null, command }))
         : [],
     };
-    return { kind: 'BLOCKED', code: 'PRIVILEGE_MISSING', ...details } as const;
+    const kind = needs.every(({ optional }) => optional) ? 'DEGRADED' : 'BLOCKED';
+    return { kind, code: 'PRIVILEGE_MISSING', ...details } as const;
   });
   return Promise.all(findings);
+}
+
+/** Lists the VMIDs of the templates whose password should be compared, but could not be read. */
+async function readUncomparedPasswords({ store, observation }: RecordedScan): Promise<number[]> {
+  const { clusterId } = observation;
+  const unread = listUnreadPasswords(observation);
+  if (unread.length === 0) return [];
+  const rows = await store.prisma.template.findMany({
+    where: { state: 'PRESENT', OR: [{ clusterId }, { sourceClusterId: clusterId }] },
+  });
+  const compared = listComparedVmids(clusterId, rows);
+  return unread.filter((vmid) => compared.has(vmid));
 }
