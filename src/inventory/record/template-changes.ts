@@ -15,7 +15,7 @@ import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.t
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { toDeadlineColumns } from '../previous-images.ts';
-import { hasMissedRebuild, readStamp, toStampColumns } from '../stamps/stamp.ts';
+import { forgetUsage, hasMissedRebuild, readStamp, toStampColumns } from '../stamps/stamp.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { toVerdictColumns } from '../trust/verdict.ts';
 import { computeOrphanedAt } from '../waiting-period.ts';
@@ -348,8 +348,12 @@ function updateUnobservedRow(
     ...(resolved && toSuccessionColumns(resolved)),
   });
   if (columns === undefined) return;
-  const diskCreatedAt = row.diskCreatedAt && columns.node !== undefined ? null : undefined;
-  result.updates.push({ id: row.id, columns: { ...columns, diskCreatedAt } });
+  const hasMigrated = columns.node !== undefined;
+  const diskCreatedAt = row.diskCreatedAt && hasMigrated ? null : undefined;
+  result.updates.push({
+    id: row.id,
+    columns: { ...columns, diskCreatedAt, ...(hasMigrated && forgetUsage(row)) },
+  });
   result.changes.push(...describeChanges(row, columns));
 }
 

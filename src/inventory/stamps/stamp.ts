@@ -55,6 +55,13 @@ export function toStampColumns(stamp: ContentStamp | undefined) {
   };
 }
 
+/** Returns the columns for a template that has migrated and could not be read. A migration can change a disk's usage. */
+export function forgetUsage(row: StampRow) {
+  const stamp = readStamp(row);
+  const volumes = stamp?.volumes.map((volume) => ({ ...volume, used: undefined })) ?? [];
+  return stamp && toStampColumns({ ...stamp, volumes });
+}
+
 /** Applies the table above. */
 export function findContentChange({ node, details }: StampedTemplate, row: StampRow) {
   const stamp = readStamp(row);

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterObservation, ObservedTemplate } from '../../../src/inventory/observation.ts';
 import { reconcileTemplates } from '../../../src/inventory/record/template-changes.ts';
+import { readStamp, toStampColumns } from '../../../src/inventory/stamps/stamp.ts';
 import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { observe, storage, template } from '../../features/replication/plan/support/observed.ts';
 import { templateRow } from '../support/template-row.ts';
@@ -345,4 +346,12 @@ describe('an original with a newer disk', () => {
     const written = write({ ...original, details }, { node, generation, diskCreatedAt: new Date(100) });
     expect(written.reopenedAt).toEqual(reopenedAt);
   });
+});
+
+it('a template that has migrated and cannot be read loses the recorded usage of its disks', () => {
+  const volume = { volume: 'tank:base-100-disk-0', size: 64, isStale: true };
+  const row = { generation, node: 'pve1', ...toStampColumns({ volumes: [{ ...volume, used: 20 }] }) };
+  const unread = { ...original, isRead: false, details: undefined };
+  expect(readStamp({ ...row, ...write({ ...unread, node: 'pve2' }, row) })?.volumes).toEqual([volume]);
+  expect(write(unread, row).contentStamp).toBeUndefined();
 });
