@@ -33,6 +33,7 @@ const trackedColumns = {
   contentStamp: true,
   isClassTemplate: true,
   isBaseCopy: true,
+  replicate: true,
   sourceClusterId: true,
   sourceVmid: true,
   generation: true,

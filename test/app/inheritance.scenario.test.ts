@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { cloneGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
+import { roles } from '../../src/proxmox/privileges.ts';
 import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
 import { buildTemplate, original, token } from '../campaigns/fault/sweep/world.ts';
 import { minute, nodes, openFollowedCluster, type FollowedCluster } from './support/followed-cluster.ts';
@@ -382,4 +383,40 @@ test('an idle hour reads the firewall of each original six times, and nothing mo
   expect(await countReads()).toEqual({ [vmid]: 6 * 5, 8000: 6 * 4 });
   await restart(cluster);
   expect(Object.keys(await countReads())).toEqual(['8000', String(vmid)]);
+});
+
+test("an idle hour reads no firewall of a deployed class's bases", async () => {
+  const cluster = await openFollowedCluster();
+  const input = { name: 'Net', clusterId: 'lab', sourceVmid: vmid, students: 3 };
+  await cluster.installation.mutate('createClass', input);
+  await cluster.installation.mutate('deployClass', { classId: 1 });
+  await cluster.wait(10 * minute);
+  const templates = cluster.listGuests().filter(({ template }) => template);
+  expect(templates.length).toBeGreaterThan(nodes.length);
+  cluster.requests.length = 0;
+  await cluster.wait(hour);
+  const read = cluster.requests.flatMap(({ path }) => /\/(\d+)\/firewall\//.exec(path)?.[1] ?? []);
+  expect(new Set(read)).toEqual(new Set([String(vmid)]));
+});
+
+test('status reports that a password cannot be read, until the privilege is granted', async () => {
+  const cluster = await openFollowedCluster();
+  const setRole = (privileges: readonly string[]) =>
+    cluster.change({ do: 'set-role', role: { id: 'TemplateHub', privileges: [...privileges] } });
+  const acl = { path: '/', type: 'user', id: 'hub@pve' } as const;
+  await setRole(roles.TemplateHub.filter((privilege) => privilege !== 'VM.Config.Cloudinit'));
+  await cluster.change(
+    { do: 'set-acl', acl: { ...acl, role: 'TemplateHub' } },
+    { do: 'remove-acl', acl: { ...acl, role: 'Administrator' } },
+  );
+  await cluster.wait(12 * minute);
+  expect(await cluster.readWarnings()).toEqual([]);
+  await edit(cluster, { config: { cipassword: 'first' } });
+  await cluster.wait(12 * minute);
+  expect(await cluster.readWarnings()).toEqual(['PRIVILEGE_MISSING']);
+  await edit(cluster, { config: { cipassword: 'second' } });
+  await setRole(roles.TemplateHub);
+  await cluster.wait(25 * minute);
+  expect(await cluster.readWarnings()).toEqual([]);
+  expect(listOption(cluster, 'cipassword')).toEqual(everywhere('second'));
 });

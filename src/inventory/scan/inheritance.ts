@@ -1,7 +1,8 @@
 /**
  * Decides when a scan reads a firewall or a cloud-init password. A firewall has its own file, so an original's is read
- * with each read of its configuration. A copy's is read only if nothing is recorded for it, so that the cost does not
- * grow with the replicas. A password is part of the configuration, and is read only when that has changed.
+ * with each read of its configuration. That of a copy, or of a class base that nothing follows, is read only if nothing is
+ * recorded for it, so that the cost does not grow with the nodes. A password is part of the configuration, and is read
+ * only when that has changed.
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
@@ -21,7 +22,7 @@ type CopyColumns = Partial<
 >;
 
 export type InheritanceRow = CopyColumns &
-  Partial<Pick<TemplateRow, 'inheritance' | 'generation' | 'configDigest' | 'sourceVmid'>>;
+  Partial<Pick<TemplateRow, 'inheritance' | 'generation' | 'configDigest' | 'sourceVmid' | 'replicate'>>;
 
 /** Returns whether a template is a replica, a link copy or the copy of a class base. People edit all others. */
 export function isCopyRow({ isReplica, isClassTemplate, isBaseCopy, sourceClusterId }: CopyColumns): boolean {
@@ -58,7 +59,9 @@ export async function completeInheritance(
   const isSettled = (key: string) =>
     isRecordedCopy && (key in recorded || !isKnownOfSource(key, record, rows));
 
-  const firewall = isSettled('firewall') ? pick(recorded, 'firewall') : await readFirewall(options, guest);
+  const isFirewallSettled =
+    isSettled('firewall') || ('firewall' in recorded && isUnfollowedBase(guest.vmid, rows));
+  const firewall = isFirewallSettled ? pick(recorded, 'firewall') : await readFirewall(options, guest);
   const previous = recorded['firewall'] ?? cached?.inheritance?.values['firewall'];
   // A guest that has just been deleted seems to have an empty firewall.
   if (previous !== undefined && previous !== (firewall['firewall'] ?? previous))
@@ -73,6 +76,15 @@ export async function completeInheritance(
   const isPasswordDue = !('cipassword' in known) && !(isRecordCurrent && isSettled('cipassword'));
   const password = isPasswordDue ? await readPassword(options, guest) : known;
   return { values: { ...values, ...password, ...firewall }, isos };
+}
+
+/** Returns whether a template is a class base with neither a standing order nor copies, as a deployment makes them. */
+function isUnfollowedBase(vmid: number, rows: InheritanceOptions['rows']): boolean {
+  const row = rows?.get(vmid);
+  if (!rows || !row?.isClassTemplate || row.isBaseCopy || row.replicate) return false;
+  return !rows
+    .values()
+    .some((other) => other.sourceVmid === vmid && !other.sourceClusterId && isCopyRow(other));
 }
 
 /** The source of a link copy is in another cluster, and is assumed to be readable. */
