@@ -4,7 +4,7 @@
  * The replicas of the current original hold the name, such as `deb-replica`. The replicas of the others yield it: they
  * are renamed to `namesake-<vmid>-deb`. Nothing is deleted. The choice is not stored, because those names record it.
  */
-import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
+import { compareChanges, compareDiscovery, dateBuild } from '../../inventory/lineage/discovery-order.ts';
 import {
   findRebuild,
   findStandInBlocker,
@@ -65,7 +65,8 @@ export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly
   const previous = first.missing ? findReplacement(first, available) : first;
   if (!previous) return first;
   const equivalents = [previous, ...available.filter((item) => areManualCopies(item, previous))];
-  return available.find((item) => equivalents.some((other) => displaces(item, other))) ?? previous;
+  const newer = available.filter((item) => equivalents.some((other) => displaces(item, other)));
+  return newer.find((item) => !newer.some((other) => wasChangedAfter(other, item))) ?? previous;
 }
 
 /** Returns an original's standing, given the result of `chooseCurrentOriginal`. */
@@ -110,20 +111,34 @@ function findReplacement<Item extends Namesake>(lost: Item, available: readonly 
 }
 
 function displaces(item: Namesake, other: Namesake): boolean {
+  if (wasChangedAfter(other, item)) return false;
+  if (wasChangedAfter(item, other))
+    return canStandInWithinPool(item, other) && item.dataDisks >= other.dataDisks;
   // A new database gives all originals the same discovery time. The replicas' names are then more reliable than
   // `ctime`, which clones inherit.
-  if (item === other || (hasLostName(item) && item.discoveredAt === other.discoveredAt)) return false;
+  if (item === other || (hasLostName(item) && dateBuild(item) === dateBuild(other))) return false;
   return canStandInWithinPool(item, other) && supersedes(item, other) && !areManualCopies(item, other);
 }
 
 /**
+ * Returns whether two originals began as manual copies, or are the link copies of such, and the disks of `item` were
+ * changed last. That counts like its rebuild. A change never promotes an original that another build has displaced.
+ */
+function wasChangedAfter(item: Namesake, other: Namesake): boolean {
+  if (compareChanges(item, other) <= 0 || item.clusterId !== other.clusterId) return false;
+  if (item.node !== null && item.node === other.node) return false;
+  if (other.changedAt === undefined && wasDisplacedBy(item, other)) return false;
+  return isSameBuild(item, other);
+}
+
+/**
  * Returns whether two originals appear to be manual copies of one template: they are interchangeable, are on different
- * nodes, and count as the same build.
+ * nodes, count as the same build, and neither was changed after the other.
  */
 function areManualCopies(a: Namesake, b: Namesake): boolean {
   if (a.node === null || b.node === null || a.node === b.node) return false;
   if (a.history === 'RECOVERED' || b.history === 'RECOVERED') return false;
-  if (wasDisplacedBy(a, b) || wasDisplacedBy(b, a)) return false;
+  if (wasDisplacedBy(a, b) || wasDisplacedBy(b, a) || compareChanges(a, b) !== 0) return false;
   return isSameBuild(a, b) && canStandInWithinPool(a, b) && canStandInWithinPool(b, a);
 }
 
@@ -131,9 +146,9 @@ function areManualCopies(a: Namesake, b: Namesake): boolean {
 function isSameBuild(a: Namesake, b: Namesake): boolean {
   const covers = ({ sameBuildSince = Infinity, discoveredAt }: Namesake, other: Namesake) =>
     sameBuildSince <= other.discoveredAt && other.discoveredAt <= discoveredAt;
-  return (
-    compareDiscovery(a, b) === 0 || Boolean(a.isImported && b.isImported) || covers(a, b) || covers(b, a)
-  );
+  if (compareDiscovery(a, b) === 0) return true;
+  if (a.reconvertedAt !== undefined || b.reconvertedAt !== undefined) return false;
+  return Boolean(a.isImported && b.isImported) || covers(a, b) || covers(b, a);
 }
 
 /** Compares the pools even if a profile is only estimated, so that a database loss cannot move a name to another pool. */

@@ -2,6 +2,8 @@
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy } from '../../domain/remedy.ts';
 import { formatBytes } from '../../guests/index.ts';
+import { listUnrelatedDifferences } from '../../inventory/inheritance/comparison.ts';
+import { parseInheritance } from '../../inventory/inheritance/values.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { isWaitingSince } from '../../inventory/waiting-period.ts';
@@ -81,6 +83,7 @@ function reportDifferences(group: readonly Row[], now: number): Problem | undefi
   );
   const differences = [
     ...listDifferentSettings(group),
+    ...listDifferentInheritance(group),
     ...(isPartlyRebuilt ? ['only some were rebuilt'] : []),
   ];
   if (differences.length === 0) return undefined;
@@ -110,6 +113,12 @@ function listDifferentSettings(group: readonly Row[]): string[] {
     );
     return `${label} ${shown.join(' / ')}`;
   });
+}
+
+function listDifferentInheritance(group: readonly Row[]): string[] {
+  const values = group.map(({ inheritance }) => parseInheritance(inheritance).values);
+  const keys = values.flatMap((first) => values.flatMap((second) => listUnrelatedDifferences(first, second)));
+  return [...new Set(keys)];
 }
 
 function describeGroup(group: readonly (Row | EvaluatedOriginal)[]): string {

@@ -6,6 +6,7 @@ import type { Template } from '../../../prisma/types.ts';
 import type { ObservedStorage } from '../observation.ts';
 import {
   digestKeys,
+  isSalted,
   mayBeRehashed,
   type Inheritance,
   type InheritanceRecord,
@@ -60,6 +61,18 @@ export function checkInheritance(
 /** Lists those of the `digestKeys` whose values are known to differ. */
 export function listDifferingDigests(first: InheritedValues = {}, second: InheritedValues = {}): string[] {
   return digestKeys.filter((key) => compareDigest(key, first, second));
+}
+
+/**
+ * Like `listDifferingDigests`, for two guests of which neither need be a copy of the other. Proxmox salts a password each
+ * time it is set, so different hashes prove nothing there.
+ */
+export function listUnrelatedDifferences(first: InheritedValues, second: InheritedValues): string[] {
+  const passwords = [first['cipassword'], second['cipassword']];
+  const isComparable = passwords.includes('') || !passwords.some(isSalted);
+  return digestKeys
+    .filter((key) => key !== 'cipassword' || isComparable)
+    .filter((key) => key in first && key in second && first[key] !== second[key]);
 }
 
 /** Returns whether a digest differs, or undefined if that is unknown. */

@@ -126,7 +126,12 @@ export function digestPassword(password: string): string {
 
 /** Returns whether a remote migration could have turned the password `sent` into `received`, by hashing it. */
 export function mayBeRehashed(sent = '', received = ''): boolean {
-  return sent.startsWith(plainPrefix) && received !== '' && !received.startsWith(plainPrefix);
+  return sent.startsWith(plainPrefix) && isSalted(received);
+}
+
+/** Returns whether a result of `digestPassword` is that of a salted hash. */
+export function isSalted(password = ''): boolean {
+  return password !== '' && !password.startsWith(plainPrefix);
 }
 
 function digest(value: unknown): string {

@@ -1,10 +1,14 @@
 /** Decides in which order originals came into being, from their discovery and their conversion tasks. It is pure. */
 import type { TemplateProfile } from './profile.ts';
 
-type Discovery = Pick<TemplateProfile, 'discoveredAt' | 'previousScanAt' | 'convertedAt' | 'history'>;
+type Discovery = Pick<
+  TemplateProfile,
+  'discoveredAt' | 'reconvertedAt' | 'previousScanAt' | 'convertedAt' | 'history'
+>;
 
 /**
- * Sorts the earlier original first. Returns 0 if one scan found both, and nothing shows their order.
+ * Sorts the earlier original first. Returns 0 if one scan found both, and nothing shows their order. A guest that was
+ * converted again counts as found then.
  *
  * | Case                                           | What decides                            | Example                |
  * | ---------------------------------------------- | --------------------------------------- | ---------------------- |
@@ -13,9 +17,23 @@ type Discovery = Pick<TemplateProfile, 'discoveredAt' | 'previousScanAt' | 'conv
  * | Otherwise                                      | Their discovery                         |                        |
  */
 export function compareDiscovery(a: Discovery, b: Discovery): number {
-  if (a.discoveredAt === b.discoveredAt) return compareTimes(dateWithinScan(a), dateWithinScan(b));
+  const byScan = dateBuild(a) - dateBuild(b);
+  if (byScan === 0) return compareTimes(dateWithinScan(a), dateWithinScan(b));
   const byConversion = wasMissed(a) || wasMissed(b) ? compareTimes(a.convertedAt, b.convertedAt) : 0;
-  return byConversion || a.discoveredAt - b.discoveredAt;
+  return byConversion || byScan;
+}
+
+/** Returns when a scan first found an original's present build. */
+export function dateBuild({ discoveredAt, reconvertedAt = 0 }: Discovery): number {
+  return Math.max(discoveredAt, reconvertedAt);
+}
+
+/** Sorts last the original whose disks were last replaced or written to. Returns 0 if one scan found both changes, or none. */
+export function compareChanges(
+  a: Pick<TemplateProfile, 'changedAt'>,
+  b: Pick<TemplateProfile, 'changedAt'>,
+): number {
+  return (a.changedAt ?? 0) - (b.changedAt ?? 0);
 }
 
 /** Subtracts two times. Returns 0 if one of them is unknown. */

@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { TemplateHistory, type Integrity } from '../../../prisma/types.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ObservedTemplate, TemplateDetails } from '../observation.ts';
-import { isOtherGuest } from '../stamps/stamp.ts';
+import { isOtherGuest, readStamp } from '../stamps/stamp.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import { isDataDisk, listStorageNames } from './generation.ts';
 
@@ -23,7 +23,10 @@ const profileSchema = z.object({
   storages: z.array(z.string()).readonly().optional(),
   /** When a scan first found the template, in epoch milliseconds. */
   discoveredAt: z.number(),
-  /** When the scan before that one ended. Undefined if there was none. */
+  /** See `ContentStamp`. */
+  reconvertedAt: z.number().optional(),
+  changedAt: z.number().optional(),
+  /** When the scan ended that came before its discovery or `reconvertedAt`. Undefined if there was none. */
   previousScanAt: z.number().optional(),
   /** When the task started that made it a template, if that is known. */
   convertedAt: z.number().optional(),
@@ -68,6 +71,7 @@ export const profileColumns = {
   builtAt: true,
   history: true,
   generation: true,
+  contentStamp: true,
   sourceClusterId: true,
   sourceProfile: true,
 } as const;
@@ -91,6 +95,7 @@ export function readProfile(row: ProfileRow): TemplateProfile {
 }
 
 function readOwnProfile(row: ProfileRow): TemplateProfile {
+  const stamp = readStamp(row);
   return {
     vmid: row.vmid,
     name: row.name,
@@ -100,6 +105,8 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     dataDisks: row.dataDisks ?? 1,
     storages: row.storageNames ? splitNames(row.storageNames) : undefined,
     discoveredAt: (row.discoveredAt ?? row.createdAt)?.getTime() ?? 0,
+    reconvertedAt: stamp?.reconvertedAt,
+    changedAt: stamp?.changedAt,
     previousScanAt: row.previousScanAt?.getTime(),
     convertedAt: row.convertedAt?.getTime(),
     builtAt: row.builtAt?.getTime(),

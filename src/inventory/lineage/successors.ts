@@ -10,7 +10,7 @@
  * | Stands in, and is not newer                   | It displaces no copy                                         |
  * | Cannot stand in                               | None                                                         |
  */
-import { compareDiscovery, compareTimes } from './discovery-order.ts';
+import { compareChanges, compareDiscovery, compareTimes } from './discovery-order.ts';
 import type { TemplateProfile } from './profile.ts';
 
 /** The properties by which families and policies select a template. */
@@ -197,7 +197,11 @@ function hasSameVmid(a: TemplateProfile, b: TemplateProfile): boolean {
   return a.vmid === b.vmid && a.clusterId === b.clusterId;
 }
 
-/** Sorts the oldest first. If nothing else tells two apart, as in the first scan, their `ctime` decides. */
+/**
+ * Sorts the oldest first. If nothing else tells two apart, as in the first scan, their `ctime` decides, unless a later
+ * change of their disks contradicts it.
+ */
 function compareAge(a: TemplateProfile, b: TemplateProfile): number {
-  return compareDiscovery(a, b) || compareTimes(a.builtAt, b.builtAt);
+  const byCreation = compareTimes(a.builtAt, b.builtAt);
+  return compareDiscovery(a, b) || (byCreation * compareChanges(a, b) < 0 ? 0 : byCreation);
 }

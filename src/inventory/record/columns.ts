@@ -7,6 +7,7 @@ import { formatProfile, isNewlyDiscovered, readProfile } from '../lineage/profil
 import { formatDiskRecord } from '../moves/disk-record.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
+import { findContentChange } from '../stamps/stamp.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
 /** The columns of a `Template` row that may be set from scan results. */
@@ -36,6 +37,9 @@ export function toTemplateColumns(
 ): Partial<ScannedColumns> {
   const { name, node, kind, tags, pool, details } = template;
   const isNew = isNewlyDiscovered(template, row);
+  const isReconverted =
+    !isNew && row && !row.isClassTemplate && findContentChange(template, row) === 'CONVERTED';
+  const history = isNew || isReconverted ? undefined : row?.history;
   const followsDeletion = row?.state === 'MISSING' && row.name === name;
   const lineageColumns = toLineageColumns(lineage, row, context);
   const isSameClassBase = !isNew && lineageColumns.isClassTemplate && lineageColumns.classId === row?.classId;
@@ -51,8 +55,9 @@ export function toTemplateColumns(
     imported: false,
     missingSince: null,
     ...(isNew && toDiscoveryColumns(template, row, context)),
-    convertedAt: isNew || !row?.history ? toDate(template.convertedAt) : undefined,
-    history: (isNew ? undefined : row?.history) ?? template.history ?? null,
+    ...(isReconverted && { previousScanAt: toDate(template.previousScanAt) }),
+    convertedAt: history ? undefined : toDate(template.convertedAt),
+    history: history ?? template.history ?? null,
     // An image that was lost during a rebuild matters most once that rebuild has arrived.
     previousLostAt: isNew && !followsDeletion ? null : undefined,
     previousProfile: details && row && formatPreviousProfile(row, details),

@@ -1,12 +1,14 @@
 import type { Lineage } from '../lineage/lineage.ts';
 import { marksCopy } from '../lineage/marker.ts';
+import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
-import { renewStamp, type ContentStamp, type StampRow } from '../stamps/stamp.ts';
+import { renewStamp, type ContentStamp } from '../stamps/stamp.ts';
 import { createSnapshotCheck } from '../stamps/volumes.ts';
+import type { TemplateRow } from '../template-rows.ts';
 
 interface StampInput {
   readonly observation: ClusterObservation;
-  readonly rows: ReadonlyMap<number, StampRow | undefined>;
+  readonly rows: ReadonlyMap<number, TemplateRow | undefined>;
   readonly lineages: ReadonlyMap<number, Lineage>;
 }
 
@@ -21,7 +23,10 @@ export function renewStamps(
     const { role, origin, isBaseCopy } = lineages.get(vmid) ?? {};
     if (!details || marksCopy(details.marker) || role === 'replica' || origin || isBaseCopy) continue;
     const hasSnapshot = createSnapshotCheck(template, storages);
-    stamps.set(vmid, renewStamp({ node, details }, rows.get(vmid), { at, hasSnapshot }));
+    const row = rows.get(vmid);
+    // The new volumes of a template that has migrated prove no change.
+    const isChanged = row?.node === node && hasNewDisk(template, row);
+    stamps.set(vmid, renewStamp({ node, details }, row, { at, hasSnapshot, isChanged }));
   }
   return stamps;
 }

@@ -34,6 +34,8 @@ const stampSchema = z.object({
    * tells their builds apart.
    */
   reconvertedAt: z.number().optional(),
+  /** When a scan last found that a disk was replaced or written to, in epoch milliseconds. */
+  changedAt: z.number().optional(),
   volumes: z.array(volumeStampSchema),
 });
 
@@ -112,20 +114,24 @@ export function isOtherGuest(
  * Returns a template's stamp after a scan. What the scan could not read stays as it was.
  *
  * @param scan.at - The start of the scan, in epoch milliseconds.
+ * @param scan.isChanged - Whether the scan has found other content on the template's disks.
  */
 export function renewStamp(
   { node, details }: StampedTemplate & { details: TemplateDetails },
   row: StampRow | undefined,
-  { at, hasSnapshot }: Pick<VolumeFacts, 'hasSnapshot'> & { at: number },
+  { at, hasSnapshot, isChanged }: Pick<VolumeFacts, 'hasSnapshot'> & { at: number; isChanged?: boolean },
 ): ContentStamp {
   const stored = row?.identity === details.identity ? readStamp(row) : undefined;
   const rebuild = stored && findRebuild(details, stored);
   const own = stored && compareUids(details, stored) !== 'OTHER' ? stored : undefined;
   const resize = details.taskTrail?.resize;
+  const changedAt = isChanged ? at : own?.changedAt;
   return {
     uid: details.uid,
     tasks: stampTasks(details, own, at),
     reconvertedAt: { CONVERTED: at, RESTORED: undefined, NONE: stored?.reconvertedAt }[rebuild ?? 'NONE'],
+    // A rebuild or a restore has a date of its own.
+    changedAt: rebuild || !own ? undefined : changedAt,
     volumes: stampVolumes(details, own?.volumes, {
       hasSnapshot,
       hasMigrated: node !== row?.node,

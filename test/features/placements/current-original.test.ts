@@ -61,7 +61,55 @@ test.each<[string, Partial<Namesake>[], Standing[]]>([
     ],
     second,
   ],
-  ['unless they are in the same second', [afterDowntime, { ...afterDowntime, ...together }], both],
+  ['a changed copy made by hand displaces the other', [named, { ...together, changedAt: hour }], second],
+  [
+    'even against the ctime',
+    [
+      { ...named, changedAt: hour, builtAt: 1 },
+      { ...together, builtAt: 2 },
+    ],
+    first,
+  ],
+  [
+    'also if both were imported',
+    [
+      { isImported: true, changedAt: hour },
+      { ...soon, ...named, isImported: true },
+    ],
+    first,
+  ],
+  [
+    'the last change decides',
+    [
+      { ...named, changedAt: hour },
+      { ...together, ...yielded, changedAt: 2 * hour },
+    ],
+    second,
+  ],
+  ['a change does not bring back an older build', [{ changedAt: 30 * hour }, { ...later, ...named }], second],
+  ['nor one on the same node', [{ changedAt: hour, builtAt: 1 }, { builtAt: 2 }], second],
+  [
+    'nor one that lost the name before a database loss',
+    [
+      { ...yielded, changedAt: hour },
+      { ...together, ...named },
+    ],
+    second,
+  ],
+  [
+    'a new conversion does',
+    [
+      { ...yielded, reconvertedAt: 30 * hour },
+      { ...later, ...named },
+    ],
+    first,
+  ],
+  [
+    'it also ends what counted as one at an upgrade',
+    [{ reconvertedAt: hour }, { ...soon, ...named, sameBuildSince: 0 }],
+    first,
+  ],
+  ['conversions in the same second give no order', [afterDowntime, { ...afterDowntime, ...together }], both],
   [
     'or both before the previous scan',
     [

@@ -84,3 +84,20 @@ test('builds that were made on six nodes in turn before the first scan cause no 
   expect(await site.lookUp()).toEqual(nodes);
   expect(site.listGuests()).toHaveLength(otherGuests.length + nodes.length);
 });
+
+test('a note names the firewall in which copies made by hand differ', async () => {
+  const site = await open();
+  await site.make(500, 'same');
+  await site.make(501, 'same', { node: 'pve2' });
+  await site.hub.replaceDatabase('empty');
+  await site.settle();
+  const listNotes = async () => {
+    const shape = z.array(z.object({ code: z.string(), message: z.string() }));
+    const problems = await site.hub.query('{ result: problems { code message } }', {}, shape);
+    return problems.flatMap(({ code, message }) => (code === 'SAME_NAME_MISMATCH' ? message : []));
+  };
+  expect(await listNotes()).toEqual([]);
+  await site.simulator.control({ do: 'set-guest', vmid: 501, firewall: { options: { enable: 1 } } });
+  await site.settle(1);
+  expect(await listNotes()).toEqual([expect.stringContaining('differ (firewall)')]);
+});

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  listUnrelatedDifferences,
   checkInheritance,
   updateRecord,
   type ExpectedInheritance,
@@ -125,4 +126,15 @@ test('a firewall has the same digest after Proxmox has rewritten it in another c
   const sent = build({ ipversion: 4, digest: 'a' }, [second, first, second]);
   expect(build({ errors: { source: 'no such alias' }, digest: 'b' }, [first, second])).toBe(sent);
   expect(build({ enable: 0 }, [first, second])).not.toBe(sent);
+});
+
+test.each<[Record<string, string>, Record<string, string>, string[]]>([
+  [{ firewall: 'a', lxc: '' }, { firewall: 'b', lxc: 'c' }, ['firewall', 'lxc']],
+  [{ firewall: 'a' }, {}, []],
+  [{ cipassword: 'a' }, { cipassword: '' }, ['cipassword']],
+  [{ cipassword: 'plain:a' }, { cipassword: 'plain:b' }, ['cipassword']],
+  [{ cipassword: 'a' }, { cipassword: 'b' }, []],
+  [{ cipassword: 'plain:a' }, { cipassword: 'b' }, []],
+])('the unrelated guests %j and %j differ in %j', (first, second, keys) => {
+  expect(listUnrelatedDifferences(first, second)).toEqual(keys);
 });

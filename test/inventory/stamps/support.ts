@@ -29,7 +29,8 @@ export function rebuild(cluster: FollowedCluster, guest: GuestInput): Promise<vo
 export async function addTasks(cluster: FollowedCluster, { type = 'qmstart', id = 700, count = 1 }) {
   const now = Math.floor(cluster.clock.now() / second);
   const task = { node: 'pve1', type, id: String(id), startTime: now, endTime: now, exitStatus: 'OK' };
-  for (let index = 0; index < count; index += 1) await cluster.change({ do: 'add-task', task });
+  for (let index = 0; index < count; index += 1)
+    await cluster.change({ do: 'add-task', cluster: 'lab', task });
 }
 
 export async function lookUp(cluster: FollowedCluster, node: string, selector = `name: "${original.name}"`) {
