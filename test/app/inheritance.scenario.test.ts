@@ -420,3 +420,34 @@ test('status reports that a password cannot be read, until the privilege is gran
   expect(await cluster.readWarnings()).toEqual([]);
   expect(listOption(cluster, 'cipassword')).toEqual(everywhere('second'));
 });
+
+test('a base whose firewall was edited before its standing order is copied once to each node', async () => {
+  const cluster = await openFollowedCluster();
+  const { installation } = cluster;
+  await installation.mutate('createClass', { name: 'Net', clusterId: 'lab', sourceVmid: vmid, students: 1 });
+  await cluster.change(
+    { do: 'add-guest', guest: buildTemplate({ vmid: 9100, name: 'base' }) },
+    { do: 'broadcast' },
+  );
+  expect(
+    await installation.mutate('registerClassTemplate', {
+      classId: 1,
+      vmid: 9100,
+      sourceVmid: vmid,
+      replicate: false,
+    }),
+  ).toBeUndefined();
+  await cluster.wait(3 * minute);
+  await edit(cluster, { firewall: closed }, 9100);
+  cluster.requests.length = 0;
+  expect(
+    await installation.mutate('registerClassTemplate', {
+      classId: 1,
+      vmid: 9100,
+      sourceVmid: vmid,
+      replicate: true,
+    }),
+  ).toBeUndefined();
+  await cluster.wait(15 * minute);
+  await expectSettled(cluster, 2);
+});
