@@ -1,4 +1,5 @@
 /** What people do to template `subject`, and what its users then get. */
+import { expect } from 'vitest';
 import { z } from 'zod';
 import { cloneGuest } from '../../../src/proxmox/endpoints/guest-tasks.ts';
 import { minute, nodes, second, type FollowedCluster } from '../../app/support/followed-cluster.ts';
@@ -72,7 +73,8 @@ export async function listClonedDisks(cluster: FollowedCluster, selector?: strin
 /** Registers a template as the base of a class, with a standing order. */
 export async function registerBase({ installation, wait }: FollowedCluster, base: number): Promise<void> {
   await installation.mutate('createClass', { name: 'Net', clusterId: 'lab', sourceVmid: vmid, students: 1 });
-  await installation.mutate('registerClassTemplate', { classId: 1, vmid: base, replicate: true });
+  const input = { classId: 1, vmid: base, sourceVmid: vmid, replicate: true };
+  expect(await installation.mutate('registerClassTemplate', input)).toBeUndefined();
   await wait(3 * minute);
 }
 
