@@ -1,10 +1,9 @@
 import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
 import type { ProxmoxClient } from '../client.ts';
-import { getTaskLog, getTaskStatus, type TaskStatus } from '../endpoints/tasks.ts';
+import { getTaskStatus } from '../endpoints/tasks.ts';
 import { classifyExitStatus, getTaskOutcome, type TaskOutcome } from '../error-classification.ts';
-import { ignoreProxmoxError, isProxmoxError, type FailureClass } from '../errors.ts';
-import { withRetries } from '../http/retry.ts';
-import { createProgressReader, type TaskProgress } from './progress.ts';
+import { isProxmoxError, type FailureClass } from '../errors.ts';
+import { LogReader, type LogOptions } from './log-reader.ts';
 
 export type { TaskProgress } from './progress.ts';
 
@@ -23,16 +22,7 @@ export interface TaskResult {
   failure?: FailureClass;
 }
 
-export interface WaitForTaskOptions {
-  upid: string;
-  signal?: AbortSignal;
-  /** Called when the log reports new progress. */
-  onProgress?: (progress: TaskProgress) => void;
-  /**
-   * Called when the log gains a line that shows work: other progress than before, or new text. The lines that it
-   * already had when it was first read do not count. Requires `onProgress`.
-   */
-  onActivity?: () => void;
+export interface WaitForTaskOptions extends LogOptions {
   /** Called after each poll that does not find the task finished. An error ends the wait, but not the task. */
   onPoll?: () => Promise<void>;
   /** Called once per outage when the task's node stops responding. */
@@ -41,11 +31,16 @@ export interface WaitForTaskOptions {
   unreachableTimeoutMs?: number;
 }
 
+/** What one poll has found out. After `silent`, the next poll may succeed. After `lost`, none is made. */
+type Poll =
+  | { state: 'running' }
+  | { state: 'silent' }
+  | { state: 'stopped'; exitStatus: string }
+  | { state: 'lost'; code: 'TASK_NOT_FOUND' | 'NODE_UNREACHABLE'; reason: string };
+
 const pollBackoff: Backoff = { firstMs: 250, maxMs: 5_000, factor: 1.5, jitter: [0.9, 1.1] };
 /** How long to tolerate "not found" errors, which Proxmox may return for a newly started task. */
 const startupGraceMs = 10_000;
-const tailLength = 40;
-const pageLength = 500;
 /** Attempts to read a page of a failed task's log, which take about half a minute in total. */
 const failureLogAttempts = 8;
 
@@ -60,30 +55,30 @@ export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOpt
   const log = new LogReader(client, options);
   const polls = new StatusPoller(client, options);
   for (let attempt = 1; ; attempt += 1) {
-    const status = await pollOnce(polls, log);
-    if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
-    if (status?.running === false) return readResult(upid, status.exitStatus ?? 'unexpected status', log);
+    const poll = await pollOnce(polls, log);
+    if (poll.state === 'lost') return unknownResult(upid, poll, await log.readRest());
+    if (poll.state === 'stopped') return readResult(upid, poll.exitStatus, log);
     await options.onPoll?.();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
   }
 }
 
 /**
- * Follows the log and returns the result of `StatusPoller.next`, or undefined if the status was not requested. A task
- * logs its own end, so one whose log ends in new progress is still running. If it was killed, the next poll shows that.
+ * Follows the log, and requests the status only if the log does not show it. A task logs its own end, so one whose log
+ * ends in new progress is still running. If it was killed, the next poll shows that.
  */
-async function pollOnce(polls: StatusPoller, log: LogReader): Promise<TaskStatus | string | undefined> {
+async function pollOnce(polls: StatusPoller, log: LogReader): Promise<Poll> {
   if (log.showsProgress) {
     const page = await log.follow();
     // A second request to a node that hangs would delay `onPoll`.
-    if (page === undefined) return undefined;
+    if (page === undefined) return { state: 'silent' };
     if (!page.endsInProgress) return polls.next();
     polls.recordResponse();
-    return undefined;
+    return { state: 'running' };
   }
-  const status = await polls.next();
-  if (typeof status === 'object' && status.running) await log.follow();
-  return status;
+  const poll = await polls.next();
+  if (poll.state === 'running') await log.follow();
+  return poll;
 }
 
 /** Polls a task's status and tracks how long its node has been unreachable. */
@@ -102,16 +97,15 @@ class StatusPoller {
     this.#lastResponseAt = this.#started;
   }
 
-  /**
-   * Fetches the task's status. Returns undefined if the status is temporarily unavailable. If polling should
-   * stop, returns the reason as a string.
-   */
-  async next(): Promise<TaskStatus | string | undefined> {
+  /** Requests the task's status. */
+  async next(): Promise<Poll> {
     const { upid, signal } = this.#options;
     try {
-      const status = await getTaskStatus(this.#client, upid, { signal });
+      const { running, exitStatus = 'unexpected status' } = await getTaskStatus(this.#client, upid, {
+        signal,
+      });
       this.recordResponse();
-      return status;
+      return running ? { state: 'running' } : { state: 'stopped', exitStatus };
     } catch (error) {
       if (isProxmoxError(error, 'TASK_NOT_FOUND')) return this.#missing();
       // A malformed response is not an outage, and further polling would hide the error.
@@ -130,96 +124,21 @@ class StatusPoller {
     this.#isUnreachable = false;
   }
 
-  #missing(): string | undefined {
+  #missing(): Poll {
     const age = this.#client.clock.now() - this.#started;
-    return this.#found || age >= startupGraceMs ? 'no such task' : undefined;
+    if (!this.#found && age < startupGraceMs) return { state: 'silent' };
+    return { state: 'lost', code: 'TASK_NOT_FOUND', reason: 'no such task' };
   }
 
-  #unreachable(reason: string): string | undefined {
+  #unreachable(cause: string): Poll {
     const { unreachableTimeoutMs = 10 * 60_000, onUnreachable } = this.#options;
-    if (!this.#isUnreachable) onUnreachable?.(reason);
+    if (!this.#isUnreachable) onUnreachable?.(cause);
     this.#isUnreachable = true;
     const outageMs = this.#client.clock.now() - this.#lastResponseAt;
-    if (outageMs < unreachableTimeoutMs) return undefined;
-    return `the task's node has been unreachable for ${Math.round(outageMs / 1000)} s: ${reason}`;
+    if (outageMs < unreachableTimeoutMs) return { state: 'silent' };
+    const reason = `the task's node has been unreachable for ${Math.round(outageMs / 1000)} s: ${cause}`;
+    return { state: 'lost', code: 'NODE_UNREACHABLE', reason };
   }
-}
-
-interface LogPage {
-  /** Whether more lines may follow. */
-  isFull: boolean;
-  /** Whether the page holds the last line of the log, and that line reports progress. */
-  endsInProgress: boolean;
-}
-
-/** Reads a task log incrementally, keeps its last lines and reports progress. */
-class LogReader {
-  /** Whether the log is readable, and ended in a progress report when it was last read. */
-  showsProgress = false;
-  readonly #client: ProxmoxClient;
-  readonly #options: WaitForTaskOptions;
-  #read = 0;
-  #tail: string[] = [];
-  #lastReported = '';
-  #hasCaughtUp = false;
-  readonly #progress = createProgressReader();
-
-  constructor(client: ProxmoxClient, options: WaitForTaskOptions) {
-    this.#client = client;
-    this.#options = options;
-  }
-
-  /** Reads new lines from the task log if an `onProgress` callback was provided. */
-  async follow(): Promise<LogPage | undefined> {
-    return this.#options.onProgress && this.#readPage(1);
-  }
-
-  /** Reads the rest of the log and returns its last lines. */
-  async readRest(attempts = 1): Promise<string[]> {
-    let page = await this.#readPage(attempts);
-    while (page?.isFull) page = await this.#readPage(attempts);
-    return this.#tail;
-  }
-
-  /** Reads one page of the task log. Returns undefined after a Proxmox error. */
-  async #readPage(attempts: number): Promise<LogPage | undefined> {
-    const { upid, signal } = this.#options;
-    const { clock, random } = this.#client;
-    const repeatable = (error: unknown) => isProxmoxError(error) && error.retryable === 'safe';
-    const page = withRetries({ clock, random, signal, attempts, repeatable }, () =>
-      getTaskLog(this.#client, upid, { start: this.#read, limit: pageLength, signal }),
-    );
-    const lines = await ignoreProxmoxError(page);
-    if (lines === undefined) {
-      this.showsProgress = false;
-      return undefined;
-    }
-    this.#read += lines.length;
-    const reports = lines.map((line) => this.#progress.read(line));
-    const known = new Set(this.#tail.map(omitTime));
-    const hasNewText = lines.some((line, index) => !reports[index] && !known.has(omitTime(line)));
-    const hasNewProgress = this.#reportProgress(reports.findLast((report) => report !== undefined));
-    if (this.#hasCaughtUp && (hasNewText || hasNewProgress)) this.#options.onActivity?.();
-    this.#tail = [...this.#tail, ...lines].slice(-tailLength);
-    const isFull = lines.length >= pageLength;
-    this.#hasCaughtUp ||= !isFull;
-    const endsInProgress = !isFull && reports.at(-1) !== undefined;
-    if (lines.length > 0) this.showsProgress = endsInProgress;
-    return { isFull, endsInProgress };
-  }
-
-  /** Returns whether the progress differs from the last report. */
-  #reportProgress(progress: TaskProgress | undefined): boolean {
-    const key = JSON.stringify(progress);
-    if (progress === undefined || key === this.#lastReported) return false;
-    this.#lastReported = key;
-    this.#options.onProgress?.(progress);
-    return true;
-  }
-}
-
-function omitTime(line: string): string {
-  return line.replaceAll(/(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d/g, '');
 }
 
 async function readResult(upid: string, exitStatus: string, log: LogReader): Promise<TaskResult> {
@@ -231,7 +150,10 @@ async function readResult(upid: string, exitStatus: string, log: LogReader): Pro
   return { upid, outcome, exitStatus, logTail, failure };
 }
 
-function unknownResult(upid: string, exitStatus: string, logTail: string[]): TaskResult {
-  const code = exitStatus === 'no such task' ? 'TASK_NOT_FOUND' : 'NODE_UNREACHABLE';
+function unknownResult(
+  upid: string,
+  { code, reason: exitStatus }: Poll & { state: 'lost' },
+  logTail: string[],
+): TaskResult {
   return { upid, outcome: 'unknown', exitStatus, logTail, failure: { code, retryable: 'unknown-outcome' } };
 }
