@@ -3,7 +3,8 @@ import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
 import { listCommands } from '../../../src/domain/remedy-commands.ts';
 import { groupProblems } from '../../../src/features/status/causes.ts';
 import { addRetries } from '../../../src/features/status/failures.ts';
-import { listCopyProblems, listLinkProblems } from '../../../src/features/status/placements.ts';
+import { listCopyProblems } from '../../../src/features/status/placements.ts';
+import { listLinkProblems } from '../../../src/features/status/transfers.ts';
 import { evaluate, original, replica } from '../placements/world.ts';
 
 test.each([
