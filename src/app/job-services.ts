@@ -39,10 +39,10 @@ import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } f
 import { requireScan } from '../inventory/scan/watch.ts';
 import { createJobService, type JobHandlers, type JobService, type RunHandler } from '../jobs/index.ts';
 import type { LinkJobs, OptionalFeatures } from './optional-features.ts';
-import { createScanStages, type ScanStageOptions } from './scan-stages.ts';
+import { createScanFeatures, type ScanFeatureOptions } from './scan-features.ts';
 import { runStage } from './stages.ts';
 
-export interface JobServicesOptions extends ScanStageOptions {
+export interface JobServicesOptions extends ScanFeatureOptions {
   /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
   readonly download?: Downloader;
 }
@@ -58,7 +58,7 @@ export function createJobServices(options: JobServicesOptions): {
   const links = features.links.createLinkJobs(options);
   const runtime = createReplicationRuntime(options, {
     planning: createPlanningInputs(options, links),
-    stages: createScanStages(options, links),
+    features: createScanFeatures(options, links),
   });
   // Builds queue their runs with the job service, which in turn needs their handler.
   const builds = features.builds.createBuildJobs({

@@ -14,8 +14,8 @@ export interface LocatedOriginal extends GuestLocation {
 }
 
 interface OriginalSource extends Omit<LocatedOriginal, 'pool'> {
-  observed?: { pool?: string };
-  row?: { pool?: string | null; sourceClusterId?: string | null };
+  pool?: string | null;
+  sourceClusterId?: string | null;
 }
 
 /**
@@ -26,10 +26,10 @@ interface OriginalSource extends Omit<LocatedOriginal, 'pool'> {
  * so it is treated as a member of the policy's pool.
  */
 export function locateOriginal(
-  { vmid, name, observed, row }: OriginalSource,
+  { vmid, name, pool, sourceClusterId }: OriginalSource,
   policy: { pool?: string },
 ): LocatedOriginal {
-  return { vmid, name, pool: (observed ?? row)?.pool ?? (row?.sourceClusterId ? policy.pool : undefined) };
+  return { vmid, name, pool: pool ?? (sourceClusterId ? policy.pool : undefined) };
 }
 
 /** Returns whether a replica must be removed, whether or not another one can take its place. */
@@ -74,7 +74,10 @@ export function checkExposure(copy: ObservedTemplate, context: ExposureContext):
   const isChecked = source.isRead && source.details?.missingDisks;
   if (typeof guests !== 'object' || !isChecked || hasUnknownPool(copy) || hasUnknownPool(source))
     return isExposed(rows.get(copy.vmid) ?? {}) ? exposed : undefined;
-  const original = locateOriginal({ ...source, observed: source, row: rows.get(source.vmid) }, policyRules);
+  const original = locateOriginal(
+    { ...source, sourceClusterId: rows.get(source.vmid)?.sourceClusterId },
+    policyRules,
+  );
   return guests.listExcess(copy, original).length > 0 ? exposed : undefined;
 }
 

@@ -10,7 +10,7 @@ import {
   type ImageSource,
 } from '../families/index.ts';
 import { findAliasConflict, suggestAlias } from '../placements/index.ts';
-import { readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { scanOnce, readPolicy, type ReplicationRuntime } from '../replication/index.ts';
 import { isBuiltFrom, readUnconfirmedVersions } from './confirmation.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -65,7 +65,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   const release = found instanceof DiscoveryError ? undefined : found;
   // The scan restores builds that the database has lost, and notices deleted templates and disks.
   cluster.cache.listings.expire();
-  const observation = await engine.stages.scanOnce({ engine, cluster, lease, signal });
+  const observation = await scanOnce({ engine, cluster, lease, signal });
   const policy = await readPolicy(engine, cluster.id);
   const preflight = await checkPreconditions({
     client: cluster.client,

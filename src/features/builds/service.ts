@@ -18,7 +18,7 @@ import {
   reconcileFamilies,
   type FamilySpec,
 } from '../families/index.ts';
-import { readPolicy, type RecordedScan } from '../replication/index.ts';
+import { scanOnce, readPolicy, type RecordedScan } from '../replication/index.ts';
 import { checkAliases, checkSource, type BuildContext, type SourceCheck } from './check.ts';
 import { confirmBuilds, confirmMatchingBuilds } from './confirmation.ts';
 import { createBuildRunHandler } from './handlers/build-run.ts';
@@ -158,7 +158,7 @@ async function diagnose({ engine }: BuildContext, clusterId: string): Promise<Ch
   const sources = await listSources(engine.store.prisma, clusterId);
   if (sources.length === 0) return [];
   const cluster = getCluster(engine, clusterId);
-  const observation = await engine.stages.scanOnce({ engine, cluster });
+  const observation = await scanOnce({ engine, cluster });
   const policy = await readPolicy(engine, clusterId);
   const { pass, warn, fail } = reportOn('builds');
   const results: CheckResult[] = [];

@@ -42,12 +42,8 @@ async function readAccessFindings(
   const copies = await readRows(whereReplica);
   if (copies.length === 0) return [];
   if (!access) return undefined;
-  const sources = (await readRows(whereActsAsOriginal)).map((row) => ({
-    vmid: row.vmid,
-    name: row.name,
-    row,
-  }));
-  const originals = sources.map(({ row }) => readProfile(row));
+  const sources = await readRows(whereActsAsOriginal);
+  const originals = sources.map(readProfile);
   const replicas = copies.map((row) => {
     const isPrevious = row.state === 'PREVIOUS';
     const sourceVmid = isPrevious

@@ -4,7 +4,6 @@ import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
 import { createTemplateCache, expireCache, type TemplateCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
-import { readTemplateRows } from '../../inventory/template-rows.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
@@ -12,7 +11,7 @@ import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../placements/index.ts';
-import { createTrustSources, observeAndProve, readClusterKey } from '../replication/index.ts';
+import { createTrustSources, observeAndProve, readStoredCluster } from '../replication/index.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 
@@ -88,10 +87,9 @@ export async function confirmLinkedCluster(
   return proveObservation({ ...context, client, signal, trustSources }, confirmed);
 }
 
-/** Combines a cluster's scan result with its templates, families and policy from the database. */
+/** Combines a cluster's scan result with what the database holds about it. */
 export async function loadLinkSide(context: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
-  const key = await readClusterKey(context, observation.clusterId);
-  const findFamily = await context.loadFamilyLookup(key.id);
-  const policy = await context.readPolicy(key.id);
-  return { observation, findFamily, policy, rows: await readTemplateRows(context.store.prisma, key) };
+  const findFamily = await context.loadFamilyLookup(observation.clusterId);
+  const policy = await context.readPolicy(observation.clusterId);
+  return { observation, policy, stored: await readStoredCluster(context, observation, findFamily) };
 }

@@ -32,7 +32,7 @@ import { getClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { requiredTo, toNetworkPath, roles } from '../../proxmox/privileges.ts';
 import { readClusterEvaluation } from '../placements/index.ts';
-import { readFailures, readVersionFacts, type PlanRequest } from '../replication/index.ts';
+import { listFailures, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
   expireLinkedClusters,
@@ -115,17 +115,15 @@ async function loadPlanInput(
       new Date(context.clock.now()),
     ),
   );
-  const { isPaused: paused, nameUses } = (await readClusterEvaluation(context, link.to)) ?? {};
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, facts, reserved, running, failures, unwanted] = await Promise.all([
+  const [source, targetSide, endpoints, facts, reserved, running, evaluation] = await Promise.all([
     loadLinkSide(context, observation),
     loadLinkSide(context, target),
     probeEndpoints(context, { link, paths, signal }),
     readFacts(context, { link, target, options }),
     readReservedVmids(prisma, link.to),
     readRunning(context, link),
-    readFailures(context, link.from),
-    readVersionFacts(context, link.from),
+    readClusterEvaluation(context, link.from),
   ]);
   // The transfer checks its VMID again when it starts.
   const range = targetSide.policy.vmidRange ?? defaultVmidRange;
@@ -140,14 +138,10 @@ async function loadPlanInput(
       facts: facts.source,
       access: await readSourceAccess(context, observation, facts.source),
     },
-    target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed, paused, nameUses },
+    target: { ...targetSide, endpoints, facts: facts.target, vmids, claimed },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
-    failures,
-    standings: unwanted.standings,
-    firstScanAt: unwanted.firstScanAt,
-    retired: unwanted.retired,
-    revoked: unwanted.revoked,
+    failures: evaluation && listFailures(evaluation),
     request,
     postponed: options.postponed,
   };

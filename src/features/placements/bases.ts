@@ -1,6 +1,6 @@
 /**
  * A base that is registered with `replicate: true` has a standing order: until its class is deleted, replication keeps
- * its content and settings on the class's nodes. These pure rules say where. The planner and the evaluation share them.
+ * its content and settings on the class's nodes. These pure rules say where.
  *
  * Such a base uses the planner and the steps of originals, under a policy of its own. It takes no part in their names,
  * families, links or previous images.
@@ -86,6 +86,7 @@ export function findBaseRequirement(
     ...context,
     isRequested: () => true,
     hasYielded: () => false,
+    isBlocked: () => false,
     sameNames: [],
   });
   if (requirement.exclusion?.code === 'EXCLUDED_NODE')

@@ -24,6 +24,8 @@ export interface FoundBlocker extends Reason {
   readonly linkTo?: string;
 }
 
+export type BlockerRow = Omit<PlanBlocker, 'id' | 'clusterId'>;
+
 export interface Blocker extends FoundBlocker {
   readonly templateId: number | null;
 }
@@ -64,7 +66,7 @@ export function hashBlockerInputs(template: HashedTemplate, policy: ReplicationP
  * waits for the repair of a template that has been repaired, as a link copy is by a run of another cluster.
  */
 export function listCurrentBlockers(
-  stored: readonly PlanBlocker[],
+  stored: readonly BlockerRow[],
   templates: readonly AssessedTemplate[],
   policy: ReplicationPolicy,
 ): Blocker[] {
@@ -108,12 +110,13 @@ export async function savePlanBlockers(
     where: { clusterId },
     include: { template: { select: { vmid: true } } },
   });
-  const known = stored.map(({ id: _id, template: _template, ...row }) => row);
+  const known = stored.map(({ id: _id, clusterId: _clusterId, template: _template, ...row }) => row);
   const current = (await toRows(database, clusterId, found)).map((row) => chooseBlocker(row, known));
   const rows = new Map(current.map((row) => [formatBlockerKey(row), row]));
   const obsolete = stored.filter(({ template, ...row }) => {
     const next = rows.get(formatBlockerKey(row));
-    if (isDeepStrictEqual({ ...next, id: row.id }, row)) return !rows.delete(formatBlockerKey(row));
+    if (isDeepStrictEqual({ ...next, id: row.id, clusterId }, row))
+      return !rows.delete(formatBlockerKey(row));
     const { subject, node, linkTo } = row;
     return (
       next ??
@@ -122,10 +125,9 @@ export async function savePlanBlockers(
   });
   for (const batch of chunk(obsolete))
     await database.planBlocker.deleteMany({ where: { id: { in: batch.map(({ id }) => id) } } });
-  for (const data of chunk([...rows.values()])) await database.planBlocker.createMany({ data });
+  const added = [...rows.values()].map((row) => ({ ...row, clusterId }));
+  for (const data of chunk(added)) await database.planBlocker.createMany({ data });
 }
-
-type BlockerRow = Omit<PlanBlocker, 'id'>;
 
 /** The blockers that a plan has ruled out by the time that it looks at the lock of a copy's source. */
 const checkedBeforeLock: readonly ProblemCode[] = [
@@ -168,11 +170,18 @@ async function toRows(
   });
   const policy = choosePolicy(cluster);
   const byVmid = new Map<number | undefined, HashedTemplate>(templates.map((row) => [row.vmid, row]));
-  return found.flatMap(({ subject, kind, code, message, cause, vmid, node = null, linkTo = null }) => {
-    const template = byVmid.get(vmid);
-    if (vmid !== undefined && !template) return [];
-    const hash = template ? hashBlockerInputs(template, policy) : null;
-    const location = { clusterId, templateId: template?.id ?? null, node, linkTo };
-    return { ...location, subject, kind, code, message, cause: formatCause(cause), basis: hash };
+  return found.flatMap((blocker) => {
+    const template = byVmid.get(blocker.vmid);
+    return blocker.vmid !== undefined && !template ? [] : toBlockerRow(blocker, template, policy);
   });
+}
+
+export function toBlockerRow(
+  { subject, kind, code, message, cause, node, linkTo }: FoundBlocker,
+  template: HashedTemplate | undefined,
+  policy: ReplicationPolicy,
+): BlockerRow {
+  const basis = template ? hashBlockerInputs(template, policy) : null;
+  const location = { templateId: template?.id ?? null, node: node ?? null, linkTo: linkTo ?? null };
+  return { ...location, subject, kind, code, message, cause: formatCause(cause), basis };
 }

@@ -14,7 +14,8 @@ import type { Store } from '../../store/store.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
 import { avoidAliases } from './names.ts';
 import type { NameParts } from './policy/replica-name.ts';
-import { readCatalog, readClusterSnapshots } from './snapshot.ts';
+import { createBlankState, type ClusterState } from './scanned-snapshot.ts';
+import { readCatalog, readClusterSnapshots, type ClusterSnapshot } from './snapshot.ts';
 import { addTransfers } from './transfers.ts';
 
 export interface EvaluationContext {
@@ -35,6 +36,9 @@ interface Cache {
 }
 
 const caches = new WeakMap<object, Cache>();
+
+/** The snapshot from which each cached evaluation was derived. */
+const snapshots = new WeakMap<ClusterEvaluation, ClusterSnapshot>();
 
 /** The database clients of the servers that are stopping. */
 const abandoned = new WeakSet<object>();
@@ -87,6 +91,13 @@ export async function readClusterEvaluation(
   clusterId: string,
 ): Promise<ClusterEvaluation | undefined> {
   return (await readEvaluation(context)).clusters.find(({ id }) => id === clusterId);
+}
+
+/** Returns the state behind the current evaluation of a cluster, to which a plan applies its scan. */
+export async function readClusterState(context: EvaluationContext, clusterId: string): Promise<ClusterState> {
+  const catalog = await readEvaluation(context);
+  const cluster = catalog.clusters.find(({ id }) => id === clusterId);
+  return { catalog, snapshot: (cluster && snapshots.get(cluster)) ?? createBlankState(clusterId).snapshot };
 }
 
 /**
@@ -150,8 +161,11 @@ async function refresh(
     const catalog = { ...shared.catalog, links };
     for await (const batch of inTurns(chunk(staleIds, clustersPerSnapshot))) {
       if (abandoned.has(prisma)) throw new ShutdownError();
-      for await (const snapshot of inTurns(await readClusterSnapshots(prisma, batch, databaseId, now)))
-        clusters.set(snapshot.id, evaluateCluster(snapshot, catalog));
+      for await (const snapshot of inTurns(await readClusterSnapshots(prisma, batch, databaseId, now))) {
+        const cluster = evaluateCluster(snapshot, catalog);
+        snapshots.set(cluster, snapshot);
+        clusters.set(snapshot.id, cluster);
+      }
     }
     return { ...catalog, clusters: [...clusters.values()].sort((a, b) => compareStrings(a.id, b.id)) };
   };

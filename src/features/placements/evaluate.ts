@@ -35,6 +35,7 @@ import {
 } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
 import { groupSameNames } from './same-names.ts';
+import { isInScope, listNamedVmids } from './scope.ts';
 import { findYieldingCopies, groupNamesakes, listBaseReplicas, type SharedName } from './shared-names.ts';
 import type {
   Catalog,
@@ -61,6 +62,8 @@ export interface EvaluatedOriginal extends SnapshotTemplate {
   readonly precededBy?: number;
   /** Undefined if aliases have no bearing on the original's replicas. */
   readonly demand: AliasDemand | undefined;
+  /** The VMIDs of the other originals that have its name and can stand in for it (see `groupSameNames`). */
+  readonly sameNames: readonly number[];
   /** The VMIDs of the other originals that count as the same template as this one under `sameName: merge`. */
   readonly mergedWith: readonly number[];
   /** One for each node, sorted by node name. */
@@ -295,7 +298,7 @@ function holdsTemplates(
 }
 
 function createRequirementContext(
-  { policy, nodes, storages, steps, firstScanAt }: ClusterSnapshot,
+  { policy, nodes, storages, steps, firstScanAt, request }: ClusterSnapshot,
   replicas: ReadonlyMap<string, readonly SnapshotTemplate[]>,
 ) {
   const storageMap = new Map(
@@ -310,7 +313,8 @@ function createRequirementContext(
     policy,
     firstScanAt,
     findStorage: (node: string, name: string) => storageMap.get(`${node} ${name}`),
-    isRequested: () => false,
+    isRequested: (vmid: number, node: string) => request !== undefined && isInScope(request, { vmid, node }),
+    requestedVmids: listNamedVmids(request),
     isOnline: (node: string | null) => nodes.some(({ name, state }) => name === node && state === 'ONLINE'),
     hasReplica: (vmid: number, node: string) =>
       replicas.has(`${vmid} ${node} false`) || running.has(`${vmid} ${node}`),
@@ -350,7 +354,9 @@ function evaluateOriginals(
   const copyBlockers = facts.blockers.filter(({ subject }) => subject === 'replicas');
   const blockerMap = new Map(copyBlockers.map((item) => [`${item.templateId} ${item.node}`, item]));
   const findDue = cluster.isAvailable ? createDueFinder(cluster) : undefined;
-  const context = createRequirementContext(cluster, facts.replicas);
+  const isBlocked = (vmid: number, node: string) =>
+    copyBlockers.some((item) => item.kind === 'BLOCKED' && item.vmid === vmid && item.node === node);
+  const context = { ...createRequirementContext(cluster, facts.replicas), isBlocked };
   const standings = new Map(
     facts.sharedNames.flatMap(({ namesakes }) => namesakes).map(({ row, standing }) => [row?.id, standing]),
   );
@@ -398,6 +404,7 @@ function evaluateOriginals(
       supersededBy: release && findSupersedingVersion(release.version.id, release.family),
       precededBy: release && findPrecedingVersion(release.version.id, release.family),
       standing: original.standing,
+      sameNames: sameNames.map(({ vmid }) => vmid),
       mergedWith: policy.sameName === 'merge' ? sameNames.map(({ vmid }) => vmid) : [],
       placements,
       failures: ownFailures,
@@ -457,10 +464,7 @@ function listUnneededReplicas(
     const { node, sourceVmid } = replicas[0] ?? {};
     const original = byVmid.get(sourceVmid ?? 0);
     if (original === undefined) continue;
-    const hasOriginal = [original.vmid, ...original.mergedWith]
-      .flatMap((vmid) => byVmid.get(vmid) ?? [])
-      .filter((row) => row.node === node)
-      .some((row) => canReplaceReplica(toSelectable(row), toSelectable(original), policy));
+    const hasOriginal = listReplacingOriginals(original, node, { byVmid, policy }).length > 0;
     const { integrity, demand, standing, placements } = original;
     const { servedBy, exclusion } = placements.find((placement) => placement.node === node) ?? {};
     const isServedByCopy = standing === 'CURRENT' && servedBy !== undefined;
@@ -476,4 +480,15 @@ function listUnneededReplicas(
     replaced.push(...classes.replaced);
   }
   return { surplus, replaced };
+}
+
+/** Lists the originals on a node that make the replicas of `source` unnecessary (see `canReplaceReplica`). */
+export function listReplacingOriginals<Item extends EvaluatedOriginal>(
+  source: Item,
+  node: string | null | undefined,
+  { byVmid, policy }: { byVmid: ReadonlyMap<number, Item>; policy: ClusterEvaluation['policy'] },
+): Item[] {
+  return [source.vmid, ...source.mergedWith]
+    .flatMap((vmid) => byVmid.get(vmid) ?? [])
+    .filter((row) => row.node === node && canReplaceReplica(toSelectable(row), toSelectable(source), policy));
 }

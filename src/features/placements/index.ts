@@ -5,7 +5,7 @@
  *
  * `snapshot.ts` reads the state, `evaluate.ts` applies the pure rules of this folder to it, and `current.ts` caches
  * the resulting evaluation until the state changes. The name reconciler, the removal gate, lookups, the matrix, status
- * and metrics use that evaluation. The planner applies the same rules to an observation.
+ * and metrics use that evaluation. So does the planner, which decides only how to get there.
  *
  * Rules:
  * - `current-original.ts`: of several originals with one name, one is current. `shared-names.ts` gives its replicas the
@@ -47,7 +47,7 @@
  * - A placement is cloneable exactly if a lookup for its node succeeds.
  */
 
-export { markDiscarded, type AbandonedBuild } from './abandoned.ts';
+export { markDiscarded } from './abandoned.ts';
 export { findAliasByName } from './aliases/rules.ts';
 export { explainAliasDelay, listAliasStatuses, type AliasStatus } from './aliases/status.ts';
 export {
@@ -56,11 +56,16 @@ export {
   latestChannel,
   listAliases,
   mayExpandTo,
-  type AliasDemand,
   type AliasPlacement,
 } from './aliases/alias.ts';
-export { savePlanBlockers, waitsForTask, type Blocker, type FoundBlocker } from './blockers.ts';
-export { abandonEvaluations, createAliasAvoider, readClusterEvaluation, readEvaluation } from './current.ts';
+export { savePlanBlockers, toBlockerRow, waitsForTask, type Blocker, type FoundBlocker } from './blockers.ts';
+export {
+  abandonEvaluations,
+  createAliasAvoider,
+  readClusterEvaluation,
+  readClusterState,
+  readEvaluation,
+} from './current.ts';
 export {
   formatWorkKey,
   isOverdue,
@@ -70,7 +75,9 @@ export {
   type DueWork,
 } from './due-work.ts';
 export {
+  evaluateCluster,
   listExpectingNodes,
+  listReplacingOriginals,
   type ClusterEvaluation,
   type EvaluatedOriginal,
   type Evaluation,
@@ -164,13 +171,10 @@ export {
   describeSameName,
   findDisplacement,
   findIntegrityExclusion,
-  findRequirement,
-  findSharedStorages,
   findSupersedingVersion,
   findVersionExclusion,
   isDerivable,
   outdatedKept,
-  type RequiredOriginal,
 } from './requirements.ts';
 export {
   computeRetryDelay,
@@ -195,15 +199,18 @@ export {
   findKnownDate,
   hasBuildDate,
 } from './build-dates.ts';
-export { groupMergedOriginals, groupSameNames, toCandidate } from './same-names.ts';
+export { groupMergedOriginals, toCandidate } from './same-names.ts';
 export { hasHadCurrentImage, isCurrentImageHeldUp } from './older-images.ts';
 export { readServedTemplates, type ServedTemplate } from './served.ts';
-export type { SnapshotTemplate } from './snapshot.ts';
+export { describeNeed, describeUnorderedBase, type Need } from './needs.ts';
+export { applyScan, createBlankState, type ClusterState } from './scanned-snapshot.ts';
+export { coversCluster, isInScope, listNamedVmids, type PlacementKey, type PlacementScope } from './scope.ts';
+export type { ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
-export { canReplaceReplica, classifyReplicas, isUpToDate } from './replica-classes.ts';
+export { isUpToDate } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';
-export { isAvailable, type Standing } from './current-original.ts';
+export { isAvailable } from './current-original.ts';
 export { findDisplacingVmids, type RecordedNamesake, type SharedName } from './shared-names.ts';
-export { readBaseOrders, toBaseOrder, type BaseOrder } from './base-orders.ts';
-export { chooseCopyNamePattern, findBaseRequirement, getBasePolicy } from './bases.ts';
+export { toBaseOrder, type BaseOrder } from './base-orders.ts';
+export { chooseCopyNamePattern } from './bases.ts';
 export { findOrderedBase, listBaseGaps, type EvaluatedBase } from './evaluate-bases.ts';

@@ -30,7 +30,7 @@ import {
 import { waitsForTask, type Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { isUpToDate } from './replica-classes.ts';
+import { isEdited, isUpToDate } from './replica-classes.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { SnapshotNode, SnapshotTemplate } from './snapshot.ts';
@@ -91,6 +91,8 @@ export interface MissingReplica extends StatusWithReason {
   readonly isFailure: boolean;
   /** A replica that exists on the node but must not be cloned, because it is outdated, modified or damaged. */
   readonly unusable: PlacementGuest | undefined;
+  /** Whether the node has an up-to-date replica already. */
+  readonly isAdditional?: boolean;
 }
 
 /** A placement with the details that readiness, problems and automatic runs are derived from. */
@@ -105,6 +107,7 @@ export interface NodePlacement extends Placement {
   /** Why the node gets no new replica automatically, such as shared storage or the policy. */
   readonly exclusion: Requirement['exclusion'];
   readonly servedBy?: Requirement['servedBy'];
+  readonly inactiveStorage?: Requirement['inactiveStorage'];
   readonly missingReplica: MissingReplica | undefined;
   /** Whether the copy or update that the node lacks is in a run, or is about to start one. */
   readonly isImminent: boolean;
@@ -150,7 +153,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const hasOriginal = original.node === node.name;
   const upToDate = replicas.filter(isUpToDate);
   const stale = replicas.filter((replica) => !isUpToDate(replica));
-  const unusable = stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
+  const unusable = stale.find(isEdited) ?? stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
   const bestReplica = upToDate.find((replica) => !findUnusableReason(replica)) ?? upToDate[0] ?? unusable;
   const prefersReplica = original.hasStaleBase && upToDate.some((replica) => !findUnusableReason(replica));
   const guest = hasOriginal && !prefersReplica ? original : bestReplica;
@@ -159,7 +162,9 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   // its status.
   const hasTemplate = hasOriginal || upToDate.length > 0;
   const lacksReplica = !hasTemplate || (!exclusion && upToDate.length < requirement.replicas);
-  const missingReplica = lacksReplica ? describeMissingReplica(facts, unusable) : undefined;
+  const missingReplica = lacksReplica
+    ? { ...describeMissingReplica(facts, unusable), isAdditional: upToDate.length > 0 }
+    : undefined;
   const due = missingReplica && findDueWork(missingReplica, facts);
   const absence = due ? describePlanned(due, facts) : missingReplica;
   const { status, reasonCode, reason } = absence && !hasTemplate ? absence : describePresence(node, guest);
@@ -188,6 +193,7 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
     cloneBlocker,
     exclusion,
     servedBy: requirement.servedBy,
+    inactiveStorage: requirement.inactiveStorage,
     missingReplica,
     isImminent: isInRun || (due !== undefined && !due.isDeferred),
   };
@@ -264,8 +270,7 @@ function findCopyBlocker(
   { blocker, outdated, requirement }: PlacementFacts,
   unusable: PlacementGuest | undefined,
 ): Reason | undefined {
-  if (unusable?.state === 'PRESENT' && unusable.integrity === 'MODIFIED')
-    return describeModifiedCopy(unusable);
+  if (unusable && isEdited(unusable)) return describeModifiedCopy(unusable);
   // No run repeats a request in ON_DEMAND mode, so even a task's lock must be reported.
   if (blocker && (requirement.exclusion || !waitsForTask(blocker))) return blocker;
   return unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined;

@@ -1,4 +1,4 @@
-/** Classifies a node's replicas of one original. The planner and the evaluation share this rule. It is pure. */
+/** Classifies a node's replicas of one original. It is pure. */
 import { isExposed } from '../../inventory/exposure.ts';
 import { isNewer } from '../../inventory/lineage/successors.ts';
 import type { AliasDemand } from './aliases/alias.ts';
@@ -51,8 +51,7 @@ export function classifyReplicas<Item extends Replica>(
   const surplus = listSurplusReplicas(usable, facts);
   const isServed = usable.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
   const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
-    const isEdited = replica.state === 'PRESENT' && replica.integrity === 'MODIFIED';
-    const isRemovable = facts.integrity === 'VERIFIED' && !isEdited;
+    const isRemovable = facts.integrity === 'VERIFIED' && !isEdited(replica);
     if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
     // This applies only after a rebuild. If only the settings differ, the replica is updated in place.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
@@ -62,6 +61,11 @@ export function classifyReplicas<Item extends Replica>(
 }
 
 const differentFromOriginal = new Set<Replica['integrity']>(['OUTDATED', 'MODIFIED', 'DISK_MISSING']);
+
+/** Returns whether someone has edited a copy of the present build. No run overwrites or removes it. */
+export function isEdited({ state, integrity }: Replica): boolean {
+  return state === 'PRESENT' && integrity === 'MODIFIED';
+}
 
 /** Returns whether a replica has its original's disks and settings. */
 export function isUpToDate({ state, integrity }: Replica): boolean {

@@ -22,7 +22,7 @@ interface Assessed {
   readonly integrityDetail?: string | null;
 }
 
-/** An original or a class base template, from a scan or from the database. */
+/** An original or a class base template. */
 export interface RequiredOriginal extends ProfiledOriginal, Pick<Assessed, 'integrityDetail'> {
   readonly isClassBase: boolean;
   /** The names of the storages that a clone of the template depends on (see `listCloneStorages`). */
@@ -50,11 +50,8 @@ export interface RequirementContext {
   /** Whether a node has a replica of an original that has yielded its name (see `shared-names.ts`). */
   readonly hasYielded: (vmid: number, node: string) => boolean;
   readonly isOnline: (node: string | null) => boolean;
-  /**
-   * Whether a copy of an original to a node could start now. Only the planner has the facts to provide this
-   * function.
-   */
-  readonly canCopy?: (vmid: number, node: string) => boolean;
+  /** Whether a plan has found that an original cannot be copied to a node. */
+  readonly isBlocked: (vmid: number, node: string) => boolean;
   /** The other originals that have the same name and can be used instead of this one (see `groupSameNames`). */
   readonly sameNames: readonly RequiredOriginal[];
   /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
@@ -68,6 +65,8 @@ export interface Requirement {
   readonly exclusion: Reason | undefined;
   /** The VMID of the original with the same name that serves the node instead (`sameName: merge`). */
   readonly servedBy?: number;
+  /** A shared storage that would make a replica unnecessary, if it were active on the node. */
+  readonly inactiveStorage?: string;
 }
 
 /** Decides how many replicas of an original a node needs, or why it needs none. */
@@ -79,19 +78,21 @@ export function findRequirement(
   const { policy, isRequested } = context;
   const serving = findServingOriginal(original, node, context);
   const other = serving === original ? undefined : serving;
+  const shared = findSharedStorages(original, node, context);
+  const inactiveStorage = shared?.find(({ active }) => !active)?.name;
   const exclusion =
     findSelectionExclusion(original, node, policy) ??
     (other && describeSameName(other)) ??
     (policy.mode === 'ON_DEMAND'
       ? findTemplateExclusion(policy, original, isRequested(original.vmid, node))
       : undefined) ??
-    findSharedStorageExclusion(original, node, context) ??
+    (shared && inactiveStorage === undefined ? describeSharedStorage(original, node) : undefined) ??
     (context.hasReplica(original.vmid, node)
       ? undefined
       : findDisplacement(original, context.requestedVmids));
   const hasOriginal = original.node === node && !original.hasStaleBase;
   const replicas = countNeededReplicas({ hasOriginal, demand: original.demand });
-  return { replicas, exclusion, servedBy: other?.vmid };
+  return { replicas, exclusion, servedBy: other?.vmid, inactiveStorage };
 }
 
 /** Returns the reason why an original is not meant for a node at all. */
@@ -103,7 +104,7 @@ function findSelectionExclusion(
   return (
     findIntegrityExclusion(original) ??
     findNodeExclusion(policy, node) ??
-    findClassExclusion(original, node) ??
+    (original.isClassBase ? describeUnneededBase(original.vmid, node) : undefined) ??
     findTemplateExclusion(policy, original, true) ??
     findVersionExclusion(original)
   );
@@ -116,8 +117,7 @@ export function findIntegrityExclusion({ vmid, integrity, integrityDetail }: Ass
   return { code, message: `Template ${vmid} is not copied. ${integrityDetail}` };
 }
 
-function findClassExclusion({ vmid, isClassBase }: RequiredOriginal, node: string): Requirement['exclusion'] {
-  if (!isClassBase) return undefined;
+export function describeUnneededBase(vmid: number, node: string): Reason {
   return {
     code: 'NOT_REQUIRED_BY_CLASS',
     message: `No class requires base template ${vmid} on node ${node}`,
@@ -155,12 +155,7 @@ export function findPrecedingVersion(versionId: number, { channels }: SnapshotFa
 }
 
 /** Returns a reason to skip a node that can already reach the template on shared storage. */
-function findSharedStorageExclusion(
-  original: RequiredOriginal,
-  node: string,
-  context: RequirementContext,
-): Requirement['exclusion'] {
-  if (!findSharedStorages(original, node, context)?.every(({ active }) => active)) return undefined;
+function describeSharedStorage(original: RequiredOriginal, node: string): Reason {
   const message = `Template ${original.vmid} is available to node ${node} on shared storage and needs no replica (sharedStorage: skip)`;
   return { code: 'SHARED_STORAGE', message };
 }
@@ -169,7 +164,7 @@ function findSharedStorageExclusion(
  * Returns the template's storages if all of them are shared with the node and the policy sets `sharedStorage:
  * skip`, unless an alias needs a replica there or the template `hasStaleBase`.
  */
-export function findSharedStorages(
+function findSharedStorages(
   original: RequiredOriginal,
   node: string,
   { policy, findStorage }: RequirementContext,
@@ -229,17 +224,18 @@ function byVersionFirst(a: RequiredOriginal, b: RequiredOriginal): number {
   return Number(!a.versionId) - Number(!b.versionId);
 }
 
-/** Chooses the source for a node among merged originals, preferring the newest that is shared with it or can be copied. */
+/** Chooses the source for a node among merged originals, preferring the newest that is shared with it or not blocked. */
 function chooseSource(equivalents: readonly RequiredOriginal[], node: string, context: RequirementContext) {
-  const { policy, isRequested, isOnline, canCopy } = context;
+  const { policy, isRequested, isOnline, isBlocked } = context;
   const byDate = byNewestBuild(context.firstScanAt);
   const wanted = equivalents
     .filter(({ vmid }) => policy.mode !== 'ON_DEMAND' || isRequested(vmid, node))
     .sort((a, b) => byVersionFirst(a, b) || byDate(a, b));
   const shared = wanted.filter((item) => findSharedStorages(item, node, context));
-  const copyable = shared.length > 0 ? undefined : wanted.find(({ vmid }) => canCopy?.(vmid, node));
   const sources = shared.length > 0 ? shared : wanted;
-  return copyable ?? sources.find((item) => isOnline(item.node)) ?? sources[0];
+  const online = sources.filter((item) => isOnline(item.node));
+  const copyable = shared.length > 0 ? undefined : online.find(({ vmid }) => !isBlocked(vmid, node));
+  return copyable ?? online[0] ?? sources[0];
 }
 
 /** Explains that another original makes a replica or link copy unnecessary. */

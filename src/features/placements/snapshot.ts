@@ -9,12 +9,11 @@ import type {
   FamilyVersion,
   LinkState,
   Node,
-  PlanBlocker,
   RecoveryState,
   Template,
 } from '../../../prisma/types.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
-import { roleColumns, whereRole } from '../../domain/template-role.ts';
+import { getTemplateRole, roleColumns, whereRole } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
@@ -26,10 +25,11 @@ import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases/alias.ts';
 import { conflictingGuestsSchema, type ConflictingGuest } from './aliases/conflicts.ts';
 import { readBaseOrders, type BaseOrder } from './base-orders.ts';
-import { blockerInputColumns, choosePolicy } from './blockers.ts';
+import { blockerInputColumns, choosePolicy, type BlockerRow } from './blockers.ts';
 import type { Namesake } from './current-original.ts';
 import { parseUpcomingWork, type UpcomingWork, type DueWork } from './due-work.ts';
 import { storedPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
+import type { PlacementScope } from './scope.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
 
 export interface SnapshotChannel {
@@ -162,7 +162,9 @@ export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly isReplicating: boolean;
   /** Whether someone has paused replication. The policy can pause it too. */
   readonly isPaused: boolean;
-  readonly blockers: readonly PlanBlocker[];
+  readonly blockers: readonly BlockerRow[];
+  /** Set only for a plan that someone has asked for. In ON_DEMAND mode, its placements need their copies. */
+  readonly request?: PlacementScope;
   /** The guests from the last scan that are named like an alias, and are not templates. */
   readonly conflictingGuests: readonly ConflictingGuest[];
   /** The aliases that Template Hub has ever given to a template in this cluster. */
@@ -368,10 +370,20 @@ function readProfiledRows(prisma: Database, clusterIds: readonly string[], now: 
   });
 }
 
-function describeProfiledRows(
-  rows: Awaited<ReturnType<typeof readProfiledRows>>,
+/** Describes the rows that `readProfiledRows` selects, and ignores any others. */
+export function describeProfiledRows(
+  candidates: Readonly<Awaited<ReturnType<typeof readProfiledRows>>>,
   now: number,
 ): Pick<ClusterSnapshot, 'profiles' | 'missing' | 'deleted' | 'imported' | 'sameBuildSince' | 'changesAt'> {
+  const rows = candidates.filter((row) => {
+    if (row.state !== 'MISSING')
+      return !row.isReplica || row.state === 'ORPHANED' || row.state === 'PREVIOUS';
+    return (
+      getTemplateRole(row) === 'original' &&
+      row.missingSince !== null &&
+      isWaitingSince(row.missingSince, now)
+    );
+  });
   const losses = rows.flatMap((row) => {
     const since = row.missingSince ?? row.orphanedAt;
     return since

@@ -6,6 +6,7 @@ import { readPolicy } from './effective-policy.ts';
 import { createStepToken, toReplicaStepSpec } from './handlers/replica-step.ts';
 import type { BaseRegistration } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
+import { scanAndPlan } from './run.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { BasePlan } from './types.ts';
 
@@ -19,7 +20,7 @@ export async function planBase(
   const cluster = getCluster(engine, clusterId);
   const policy = { ...(await readPolicy(engine, clusterId)), paused: false };
   const request = { vmids: [registration.vmid], retry: true };
-  const { plan, observation } = await engine.stages.scanAndPlan({
+  const { plan, observation } = await scanAndPlan({
     engine,
     cluster,
     request,

@@ -1,26 +1,33 @@
 /**
- * Keeps a replica of each template on the nodes that the cluster's policy selects. A replication run scans the
- * cluster, computes a plan with the pure rules in `plan/`, and queues steps for the job engine (`handlers/`).
+ * Keeps a replica of each template on the nodes that the cluster's policy selects. A replication run (`run.ts`) scans
+ * the cluster, computes a plan with the pure rules in `plan/`, and queues steps for the job engine (`handlers/`).
  * `service.ts` creates the Replicator, through which the API and other features request scans, plans and runs.
  */
 
 export { digestTemplateState } from './adoption.ts';
 export { clearAbandonedWork } from './automatic-runs.ts';
 export { digestPolicy, listOverrideWarnings, readPolicy } from './effective-policy.ts';
-export { listWarningsToStore } from './findings.ts';
+export { listWarningsToStore } from './plan/findings.ts';
 export { recoverStepHandler } from './handlers/recover-step.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
-export { createReplicationRunHandler, findCancelledCopyError } from './handlers/replication-run.ts';
+export { findCancelledCopyError } from './handlers/run-outcome.ts';
 export { digestPrivileges, digestTemplate } from './plan/attempt-inputs.ts';
+export { describeHosts, type ClusterHosts } from './plan/context.ts';
 export {
-  buildClusterModel,
+  evaluateFirstScan,
+  evaluateScan,
   isObserved,
-  type ClusterModel,
+  isTransferred,
+  listFailures,
+  type EvaluatedScan,
   type ObservedPlanTemplate,
+  type PlanOriginal,
   type PlanTemplate,
-} from './plan/cluster-model.ts';
+  type StoredCluster,
+} from './plan/evaluated-scan.ts';
+export { listSameNames } from './plan/same-names.ts';
 export { adviseOnOfflineOriginal, lostNodeCondition } from './plan/offline-originals.ts';
-export { findSourceBlocker, isRequested, postponedReason } from './plan/placement-rules.ts';
+export { findSourceBlocker, postponedReason } from './plan/work.ts';
 export { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
@@ -36,7 +43,6 @@ export type {
 } from './plan/types.ts';
 export {
   createReplicationRuntime,
-  type ClusterPlan,
   type GateDecision,
   type PlannedStepSpec,
   type PlannerContext,
@@ -46,34 +52,13 @@ export {
   type RecordedScan,
   type ReplicationRuntime,
   type ReplicatorOptions,
-  type ScanOptions,
-  type ScanStages,
+  type ScanFeatures,
+  type ScanListener,
 } from './runtime.ts';
 export { followOwnDelivery } from './deliveries.ts';
-export { withoutFamilies } from './plan/types.ts';
-export { readClusterKey, readFailures, readVersionFacts } from './plan-input.ts';
-export {
-  emitScanEvents,
-  getGuardedStore,
-  isReached,
-  readObservation,
-  observeAndProve,
-  toProofContext,
-  verifyLineage,
-  recordScan,
-} from './scan.ts';
-export {
-  addCopyFacts,
-  computeDraft,
-  computeFinalPlan,
-  confirmWithNodes,
-  hasExecutableWork,
-  hasWork,
-  listSourceClusters,
-  needsConfirmation,
-  needsRefresh,
-  storeBlockers,
-} from './scan-plans.ts';
+export { readStoredCluster } from './plan-input.ts';
+export { createReplicationRunHandler } from './run.ts';
+export { observeAndProve, scanOnce } from './scan.ts';
 export { createScheduler } from './scheduler.ts';
 export { createReplicator } from './service.ts';
 export type {

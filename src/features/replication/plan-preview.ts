@@ -1,10 +1,10 @@
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { getCluster, type EngineCluster } from '../../jobs/index.ts';
-import type { ReplicationPolicy } from '../placements/index.ts';
-import { isRequested } from './plan/placement-rules.ts';
+import { isInScope, type ReplicationPolicy } from '../placements/index.ts';
 import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
 import { describeRemovals, partitionPlannedRemovals } from './removals.ts';
 import { resolveClusters } from './requests.ts';
+import { scanAndPlan } from './run.ts';
 import type { ClusterPlan, ReplicationRuntime } from './runtime.ts';
 import type { PlanLine, PlanPreview, ReplicationRequest } from './types.ts';
 
@@ -24,7 +24,7 @@ export async function previewPlan(
   const clusters = await resolveClusters(engine, { ...scope, clusters: requested });
   return Promise.all(
     clusters.map(async (cluster) =>
-      toPreview(cluster, await engine.stages.scanAndPlan({ engine, cluster, request: scope, policy }), scope),
+      toPreview(cluster, await scanAndPlan({ engine, cluster, request: scope, policy }), scope),
     ),
   );
 }
@@ -38,7 +38,7 @@ async function toPreview(
   const { blocker, removals, laterRemovals } = plan;
   const error = blocker === undefined ? {} : { errorCode: blocker.code, errorMessage: blocker.message };
   const requested = plan.placements.filter(({ sourceVmid: vmid, node }) =>
-    isRequested(request, { source: { vmid }, node }),
+    isInScope(request, { vmid, node }),
   );
   const lines = requested.map((placement) => toLine(placement, { plan, observation, clusterId }));
   const { remove, keep } = await partitionPlannedRemovals({ client }, [...removals, ...laterRemovals]);

@@ -45,7 +45,7 @@ import { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.
 import { listRecoveryWarnings } from './plan/recovery-differences.ts';
 import { checkNotRecovered, replaceForbiddenVmid } from './recovery-vmid.ts';
 import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
-import { isReached } from './scan.ts';
+import { isReached, scanOnce } from './scan.ts';
 import type { RecoveryChoice, RecoveryRequest, RecoveryResult, RecoveryTarget, Replicator } from './types.ts';
 
 const storedChoiceSchema = z.object({
@@ -171,7 +171,7 @@ async function checkNotRunning(database: Database, key: { clusterId: string; nam
 
 async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
   expireCache(options.cluster.cache);
-  const observation = await options.engine.stages.scanOnce(options);
+  const observation = await scanOnce(options);
   if (isReached(observation) && observation.quorate !== false) return observation;
   const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'it has no quorum';
   throw new JobError('CLUSTER_UNREACHABLE', `Cannot use cluster "${options.cluster.id}": ${cause}`);

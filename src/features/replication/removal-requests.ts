@@ -32,9 +32,9 @@ import { listLostNames } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
 import { listBaseCopyWarnings } from './plan/base-removals.ts';
-import { buildClusterModel, type PlanContext } from './plan/cluster-model.ts';
+import { describeHosts, type PlanContext } from './plan/context.ts';
+import { listExcludedReplicas } from './plan/excluded-replicas.ts';
 import { planExclusion } from './plan/exclusion.ts';
-import { listExcludedReplicas } from './plan/placement-rules.ts';
 import { describeLastCopy, listRemaining, type RemainingFacts } from './plan/remaining.ts';
 import {
   isOnStorage,
@@ -46,6 +46,7 @@ import {
 import { excludeTemplates } from './policy-changes.ts';
 import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
 import type { ReplicationRuntime } from './runtime.ts';
+import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
@@ -95,7 +96,7 @@ export async function removeReplicas(
   const remove = removable.filter(({ vmid }) => !lastCopies.has(vmid));
   const removed = toVmids(remove);
   const { storage } = selection;
-  const retirement = context && storage ? { ...context, storage, facts, removed, lastCopies } : undefined;
+  const retirement = context && storage ? { context, storage, facts, removed, lastCopies } : undefined;
   const sources = excludeSources ? listSources(selection, selected, templates) : [];
   const exclusion = planExclusion(sources, templates.filter(actsAsOriginal));
   const warnings = [
@@ -155,11 +156,11 @@ function toVmids(guests: readonly { vmid: number }[]): Set<number> {
 /** Reads the drives of the VMs that Template Hub created for classes. Scans read only those of templates. */
 async function readStudentGuests(
   { client }: EngineCluster,
-  { facts, input }: StorageRetirement,
+  { facts, context }: StorageRetirement,
 ): Promise<StoredGuest[]> {
   const vmids = new Set(facts.classes.flatMap(({ machines }) => machines.map(({ vmid }) => vmid)));
   const guests: StoredGuest[] = [];
-  for (const { vmid, name = '', node, kind, template } of input.observation.guests) {
+  for (const { vmid, name = '', node, kind, template } of context.observation.guests) {
     if (template || !vmids.has(vmid)) continue;
     const config = await ignoreProxmoxError(getGuestConfig(client, { vmid, node, kind }));
     const hasSnapshots = config?.parent !== undefined;
@@ -282,14 +283,14 @@ async function selectReplicas(
 async function scanCluster(engine: ReplicationRuntime, cluster: EngineCluster): Promise<PlanContext> {
   const clusterId = cluster.id;
   expireCache(cluster.cache);
-  const observation = await engine.stages.scanOnce({ engine, cluster });
+  const observation = await scanOnce({ engine, cluster });
   if (!observation.reachable || observation.guestsHidden) {
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';
     throw new JobError('CLUSTER_UNREACHABLE', `Cannot list the replicas of cluster "${clusterId}": ${cause}`);
   }
   const policy = await readPolicy(engine, clusterId);
   const input = await readPlanInput({ engine, cluster }, { observation, policy });
-  return { input, model: buildClusterModel(input) };
+  return { ...input, ...describeHosts(observation) };
 }
 
 /** Returns the matching replicas, sorted by VMID. Class templates and previous images never match. */
@@ -298,7 +299,7 @@ async function findMatchingReplicas(
   context: PlanContext,
   { sourceVmids, deletedSources = [], excluded, storage }: ReplicaSelection,
 ): Promise<Template[]> {
-  const { observation } = context.input;
+  const { observation } = context;
   const { clusterId } = observation;
   const rows = await engine.store.prisma.template.findMany({
     where: { clusterId, isClassTemplate: false, node: { not: null }, state: { not: 'MISSING' } },
@@ -328,7 +329,7 @@ async function findMatchingReplicas(
     return replicas.filter((row) => stored.includes(row));
   }
   if (!excluded) return replicas;
-  const matching = new Set(listExcludedReplicas(context));
+  const matching = new Set(listExcludedReplicas(context).map(({ vmid }) => vmid));
   return replicas.filter(({ vmid }) => matching.has(vmid));
 }
 

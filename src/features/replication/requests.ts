@@ -20,9 +20,10 @@ import {
 import { didYouMean } from '../../lib/suggestions.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
-import { coversCluster } from './findings.ts';
-import type { PlacementKey, PlanRequest } from './plan/types.ts';
+import { coversCluster, type PlacementKey } from '../placements/index.ts';
+import type { PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
+import { scanOnce } from './scan.ts';
 import type { ReplicationRequest } from './types.ts';
 
 /** Queues a replication run for each cluster that the request applies to. See `Replicator.request`. */
@@ -203,7 +204,7 @@ export async function resolveClusters(
       const requested = await ignoreProxmoxError(inspectRequestedGuests(cluster.client, vmids));
       if (requested?.refusal) throw new JobError('TEMPLATE_NOT_FOUND', requested.refusal);
       const observation = await withRequestedTemplates(cluster.cache, requested?.templates ?? [], () =>
-        engine.stages.scanOnce({ engine, cluster }),
+        scanOnce({ engine, cluster }),
       );
       return readClusterNames(engine, cluster.id, observation);
     }),
@@ -310,4 +311,10 @@ function describeVmid(vmid: number, clusterNames: readonly ClusterNames[], where
   const guest = clusterNames.find(({ guests }) => guests.has(vmid));
   if (guest) return `Guest ${vmid} in ${guest.clusterId} is not a template`;
   return `Template ${vmid} does not exist in ${where}.`;
+}
+
+/** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */
+export function readManualRequest(run: RunRow): PlanRequest | undefined {
+  const { asked: isManual, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
+  return isManual ? request : undefined;
 }

@@ -21,7 +21,12 @@ import { createLimiter, withBackpressure, type Limiter } from '../../lib/concurr
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { UpcomingWork, FoundBlocker, ReplicationPolicy } from '../placements/index.ts';
+import type {
+  ClusterEvaluation,
+  UpcomingWork,
+  FoundBlocker,
+  ReplicationPolicy,
+} from '../placements/index.ts';
 import type { TrackedWork } from './plan/run-start.ts';
 import type {
   BaseRegistration,
@@ -103,7 +108,9 @@ export interface ReplicationRuntime extends JobRuntime {
   /** Whether this process was started as a server, rather than for one command. All copies of the runtime share it. */
   process: { isServer: boolean };
   planning: PlanningInputs;
-  stages: ScanStages;
+  features: ScanFeatures;
+  /** The evaluations whose blockers have been refreshed. A cluster gets a new evaluation whenever its state changes. */
+  refreshed: WeakSet<ClusterEvaluation>;
 }
 
 /** The in-memory state from which this server decides when a cluster's outstanding work starts a run. */
@@ -134,7 +141,7 @@ const maxConcurrentRecordings = 2;
 /** Creates the replication runtime, using defaults for omitted options. */
 export function createReplicationRuntime(
   options: ReplicatorOptions,
-  dependencies: Pick<ReplicationRuntime, 'planning' | 'stages'>,
+  dependencies: Pick<ReplicationRuntime, 'planning' | 'features'>,
 ): ReplicationRuntime {
   const runtime = createJobRuntime(options);
   const recordLimiter = createLimiter(maxConcurrentRecordings);
@@ -153,6 +160,7 @@ export function createReplicationRuntime(
       ]),
     ),
     requestedScans: new Set(),
+    refreshed: new WeakSet(),
     process: { isServer: false },
     ...dependencies,
   };
@@ -222,12 +230,18 @@ export interface ClusterPlan extends Pick<PlannerContext, 'postponed'> {
   plan: Plan;
 }
 
-/** The kinds of scans, which `app/scan-stages.ts` implements. Each rejects if its scan cannot be fully recorded. */
-export interface ScanStages {
-  /** Records a scan without planning, for example to check the VMIDs of a request. */
-  scanOnce(options: ScanOptions): Promise<ClusterObservation>;
-  /** Records a scan and brings the stored blockers up to date, as the scan timer does. */
-  scanAndRefresh(options: ScanOptions): Promise<ClusterObservation>;
-  /** Records a scan and computes the plan of a run or a dry run. */
-  scanAndPlan(options: ScanOptions): Promise<ClusterPlan>;
+export type ScanListener = (scan: RecordedScan) => Promise<void>;
+
+/** What the other features do during a scan. None of them calls back into it. */
+export interface ScanFeatures {
+  /** Update the features' records after the inventory, in order. */
+  readonly listeners: readonly ScanListener[];
+  /** Brings versions and channels up to date, and with `names` also the names in Proxmox. */
+  reconcile(last: 'families' | 'names'): Promise<void>;
+  refreshLinkBlockers(scan: Pick<RecordedScan, 'observation' | 'signal'>): Promise<void>;
+  /** Runs a part of a scan, so that status reports if it keeps failing. Rethrows its error. */
+  runStage(
+    scope: { stage: 'records' | 'blockers'; clusterId: string; signal?: AbortSignal },
+    work: () => Promise<void>,
+  ): Promise<void>;
 }

@@ -1,22 +1,52 @@
 /**
- * The parts of a scan: reading the state from Proxmox, verifying which templates are copies, and recording the
+ * A scan and its parts: reading the state from Proxmox, verifying which templates are copies, and recording the
  * result.
  */
 import type { ProvenScan } from '../../inventory/early-stop.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
-import { recordObservation, type RecordSummary } from '../../inventory/record/recorder.ts';
+import {
+  recordObservation,
+  unlessScanSuperseded,
+  type RecordSummary,
+} from '../../inventory/record/recorder.ts';
 import { addAccess } from '../../inventory/scan/access.ts';
 import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
 import { readTrackedTemplates } from '../../inventory/template-rows.ts';
-import { guardStore } from '../../jobs/index.ts';
+import { guardStore, type EngineCluster } from '../../jobs/index.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
+import { withSpan } from '../../telemetry/tracing.ts';
 import { toPolicyRules } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readClusterKey } from './plan-input.ts';
 import type { ScanOptions } from './runtime.ts';
+
+/** Records a scan without planning, for example to check the VMIDs of a request. Rejects if it cannot be fully recorded. */
+export function scanOnce(options: ScanOptions): Promise<ClusterObservation> {
+  const { cluster } = options;
+  return countAsActive(cluster, () =>
+    withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
+      const observation = await verifyLineage(options, await readObservation(options));
+      emitScanEvents(options, observation, await recordEverywhere(options, { observation }));
+      return observation;
+    }),
+  );
+}
+
+/** Keeps the timer and the watch from starting another scan of a cluster meanwhile. */
+export async function countAsActive<Result>(
+  { cache }: EngineCluster,
+  scan: () => Promise<Result>,
+): Promise<Result> {
+  cache.activeScans += 1;
+  try {
+    return await scan();
+  } finally {
+    cache.activeScans -= 1;
+  }
+}
 
 /** Reads the state of a cluster. An unreachable cluster is reported in the result. */
 export function readObservation(options: ScanOptions): Promise<ClusterObservation> {
@@ -64,12 +94,34 @@ export function getGuardedStore({ engine, lease }: ScanOptions): Store {
 }
 
 /**
+ * Updates the inventory, and then the records of the other features. A scan that started later takes precedence: once
+ * it is recorded, this one's next transaction is rolled back and the rest is skipped, without an error.
+ */
+export async function recordEverywhere(options: ScanOptions, proven: ProvenScan): Promise<RecordSummary> {
+  const {
+    engine: { features },
+    cluster,
+    signal,
+  } = options;
+  const { observation } = proven;
+  const summary = await recordScan(options, proven);
+  if (summary.isRecorded && isReached(observation))
+    await features.runStage({ stage: 'records', clusterId: cluster.id, signal }, () =>
+      unlessScanSuperseded(getGuardedStore(options), observation, async (store) => {
+        for (const listener of features.listeners)
+          await listener({ store, client: cluster.client, observation, signal });
+      }),
+    );
+  return summary;
+}
+
+/**
  * Records a scan, or returns `isRecorded: false` if a newer scan is already recorded.
  *
  * `scan.unchangedIds` is set if nothing has changed since the last full scan (see `inventory/early-stop.ts`). The
  * template rows with these IDs then only get a new `lastVerifiedAt`, so the families and the policy are not read.
  */
-export async function recordScan(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
+async function recordScan(options: ScanOptions, scan: ProvenScan): Promise<RecordSummary> {
   const { engine, cluster } = options;
   const store = getGuardedStore(options);
   const { observation, unchangedIds } = scan;

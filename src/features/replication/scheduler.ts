@@ -2,6 +2,7 @@ import type { ClusterScheduler } from '../../jobs/index.ts';
 import { getDefaultClusterLimit, toPausePolicy } from '../placements/index.ts';
 import { isBesideServer } from './automatic-runs.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
+import { scanAndRefresh } from './refresh.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { runTimers } from './timers.ts';
@@ -44,7 +45,7 @@ export function createScheduler(
       return Math.min(await runTimers(engine, cluster, signal), await runOtherTimers(cluster.id));
     },
     onPolicyChanged: async ({ cluster, lease, signal }) => {
-      await engine.stages.scanAndRefresh({ engine, cluster, lease, signal });
+      await scanAndRefresh({ engine, cluster, lease, signal });
     },
   };
 }

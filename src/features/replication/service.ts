@@ -9,6 +9,7 @@ import { readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { recoverTemplate } from './recover.ts';
+import { scanAndRefresh } from './refresh.ts';
 import { removeReplicas } from './removal-requests.ts';
 import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
@@ -53,7 +54,7 @@ function scanClusters(
       expireCache(cluster.cache);
       cluster.client.retryCredentials();
       const observation = await withRequestedTemplates(cluster.cache, vmids, () =>
-        engine.stages.scanAndRefresh({ engine, cluster }),
+        scanAndRefresh({ engine, cluster }),
       );
       return {
         clusterId: cluster.id,

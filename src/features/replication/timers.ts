@@ -5,6 +5,7 @@ import { findNextScanTime, findQuietEnd } from '../placements/index.ts';
 import { readRunHistory, startDueRun } from './automatic-runs.ts';
 import { readPolicies } from './effective-policy.ts';
 import { findPeriodicRunTime } from './plan/run-start.ts';
+import { scanAndRefresh } from './refresh.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { Schedule } from './types.ts';
 
@@ -55,7 +56,7 @@ async function scanWhileAssigned(
     run: (read, aborted) => engine.scanLimiter.run(() => assertAssigned().then(read), aborted),
   };
   try {
-    await engine.stages.scanAndRefresh({
+    await scanAndRefresh({
       engine,
       cluster,
       limiter,

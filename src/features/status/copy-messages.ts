@@ -108,7 +108,9 @@ export function describeMissingCopy(
           })
         : summarizeCopy(original, problem, why),
       proxmoxError,
-      remedies: suggestRun(copy, code, { clusterId, policy }).map((remedy) => requireFix(remedy, why, clusterId)),
+      remedies: suggestRun(copy, code, { clusterId, policy }).map((remedy) =>
+        requireFix(remedy, why, clusterId),
+      ),
     },
   );
   // The replicas of a link copy are replaced just after it.

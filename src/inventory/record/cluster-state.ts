@@ -126,7 +126,7 @@ export async function recordNodes(
   return new Map([...rows.values()].map(({ name, unreadSince }) => [name, unreadSince]));
 }
 
-function toNodeColumns(
+export function toNodeColumns(
   { name, state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode,
   { templates }: ClusterObservation,
 ) {
@@ -172,7 +172,7 @@ export async function recordStorages(database: Database, observation: ClusterObs
   }
 }
 
-function toStorageColumns({ type, shared, content, active }: ObservedStorage) {
+export function toStorageColumns({ type, shared, content, active }: ObservedStorage) {
   return { type, shared, content: [...content].sort().join(','), active, enabled: true };
 }
 

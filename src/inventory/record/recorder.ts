@@ -22,7 +22,12 @@ import {
 } from './cluster-state.ts';
 import { rewindFutureTimes } from './future-times.ts';
 import { recordLinkCopies } from './link-copies.ts';
-import { isReplacement, reconcileTemplates, type TemplateChanges } from './template-changes.ts';
+import {
+  isReplacement,
+  reconcileTemplates,
+  type ReconcileInput,
+  type TemplateChanges,
+} from './template-changes.ts';
 
 interface RecordOptions extends RecordedCluster {
   findFamily?: FamilyLookup;
@@ -100,21 +105,19 @@ async function recordResources(
     return { ...emptyResult, verifiedIds: unchangedIds };
   }
   const rows = await readCorrectedRows(database, observation, { host, now });
-  const { classes, clusters, links } = await readRecordInputs(database, observation.clusterId);
+  const { links, ...input } = await readReconcileInput(database, observation, {
+    host,
+    now,
+    rows,
+    unreadSince,
+  });
   // A scan of a link's source cluster may have been recorded since this cluster was read.
   const originals = observation.originals && (await readLinkedOriginals(database, observation.clusterId));
   const diff = reconcileTemplates({
+    ...input,
     observation: { ...observation, originals },
-    hasLinks: links.length > 0,
-    rows,
-    unreadSince,
-    removedVmids: await readRemovedVmids(database, observation, now),
     findFamily,
     policyRules,
-    linkedBuildIds: await readLinkedBuildIds(database, observation),
-    host: clusters.find(({ id }) => id === observation.clusterId)?.host ?? host,
-    classes,
-    clusterIds: new Set(clusters.map(({ id }) => id)),
   });
   const created = await writeRows(database, diff, new Date(observation.at));
   await unassignVersions(database, diff);
@@ -137,6 +140,34 @@ async function recordResources(
     });
   const linkTargets = diff.updates.length + created.size === 0 ? [] : links.map(({ toId }) => toId);
   return { verifiedIds: [...diff.verified, ...created.values()], changes, linkTargets };
+}
+
+/** Reads what `reconcileTemplates` needs from the database, apart from what the caller has read already. */
+export async function readReconcileInput(
+  database: Database,
+  observation: ClusterObservation,
+  {
+    host,
+    now,
+    rows,
+    unreadSince,
+  }: Pick<RecordOptions, 'host' | 'now'> & Partial<Pick<ReconcileInput, 'rows' | 'unreadSince'>>,
+) {
+  const { clusterId } = observation;
+  const { classes, clusters, links } = await readRecordInputs(database, clusterId);
+  const readNodes = () =>
+    database.node.findMany({ where: { clusterId }, select: { name: true, unreadSince: true } });
+  return {
+    links,
+    hasLinks: links.length > 0,
+    rows: rows ?? (await readTemplateRows(database, { id: clusterId, host })),
+    unreadSince: unreadSince ?? new Map((await readNodes()).map((node) => [node.name, node.unreadSince])),
+    removedVmids: await readRemovedVmids(database, observation, now),
+    linkedBuildIds: await readLinkedBuildIds(database, observation),
+    host: clusters.find(({ id }) => id === clusterId)?.host ?? host,
+    classes,
+    clusterIds: new Set(clusters.map(({ id }) => id)),
+  };
 }
 
 async function recordLostBases(

@@ -67,6 +67,8 @@ export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   hasLinks?: boolean;
   /** The VMIDs that a step has removed, with their rows, since the scan started. */
   removedVmids?: readonly number[];
+  /** Whether a new template gets a row although the scan could not read it. Such a row is never stored. */
+  createsUnread?: boolean;
 }
 
 /**
@@ -77,9 +79,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const { observation, host, findFamily, linkedBuildIds } = input;
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
-  const verified = input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid);
-  const newer = new Set([...verified, ...(input.removedVmids ?? [])]);
-  const templates = observation.templates.filter(({ isRead, vmid }) => isRead && !newer.has(vmid));
+  const templates = listRecordable(input);
   const primaryRows = new Map(
     templates.map((template) => [
       template.vmid,
@@ -152,6 +152,21 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
         updateUnobservedRow(row, node, { ...scanned, result, resolved: lineages.get(vmid) });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
   return result;
+}
+
+/** Lists the templates about which the scan knows more than the database. */
+function listRecordable({
+  observation,
+  rows,
+  removedVmids = [],
+  createsUnread,
+}: ReconcileInput): ObservedTemplate[] {
+  const recorded = new Set(rows.map(({ vmid }) => vmid));
+  const verified = rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid);
+  const newer = new Set([...verified, ...removedVmids]);
+  return observation.templates.filter(
+    ({ isRead, vmid }) => (isRead || (createsUnread && !recorded.has(vmid))) && !newer.has(vmid),
+  );
 }
 
 /** Drops the recorded lineage of each row that no longer describes the guest with its VMID. */

@@ -5,7 +5,6 @@ import { chooseBlocker } from '../../../src/features/placements/blockers.ts';
 type Row = Parameters<typeof chooseBlocker>[0];
 
 const noSpace: Row = {
-  clusterId: 'lab',
   subject: 'link',
   kind: 'BLOCKED',
   code: 'NO_SPACE',

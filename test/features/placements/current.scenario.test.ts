@@ -135,7 +135,9 @@ function listEvents(world: World): (() => Promise<unknown>)[] {
       prisma.replicationRun.updateMany({ data: { status: cluster.isReplicating ? 'RUNNING' : 'FINISHED' } }),
     async () => {
       await prisma.planBlocker.deleteMany();
-      await prisma.planBlocker.createMany({ data: [...cluster.blockers] });
+      await prisma.planBlocker.createMany({
+        data: cluster.blockers.map((row) => ({ ...row, clusterId: cluster.id })),
+      });
     },
     async () => {
       await prisma.replicationStep.deleteMany();

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import type { ScanListener } from '../../../src/app/scan-stages.ts';
+import type { ScanListener } from '../../../src/features/replication/runtime.ts';
 import { toNewStep, toRemoveStepSpec } from '../../../src/guests/index.ts';
 import type { Clock } from '../../../src/lib/clock.ts';
 import {

@@ -1,5 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readVersionFacts } from '../../../src/features/replication/index.ts';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
 import { listProblems } from '../../../src/features/status/index.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
@@ -41,8 +40,10 @@ test.each([
   });
 
   const problems = await listProblems(store, clock);
-  const facts = await readVersionFacts({ store, clock }, clusterId);
-  const { notes } = planReplication(input(cluster(...observed), facts));
+  const revoked = new Set(
+    originals.flatMap(({ vmid, generation }) => (generation === revokedBuild ? vmid : [])),
+  );
+  const { notes } = planReplication(input(cluster(...observed), { revoked }));
 
   expect(problems.some(({ code }) => code === 'SAME_NAME_MISMATCH')).toBe(isReported);
   expect(notes.map((note) => note.includes('newest is 102'))).toEqual([isReported]);

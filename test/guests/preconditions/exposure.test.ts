@@ -110,6 +110,6 @@ test.each([
 ])("with a grant on the policy's pool, chooses the pool for replicas of %s", (_, row, vmid, pool) => {
   const facts = toFacts('/pool/copies ann@pve Clone, /vms/100 ann@pve NoAccess');
   const policy = { pool: 'copies' };
-  const located = locateOriginal({ vmid, name: 'debian', row }, policy);
+  const located = locateOriginal({ vmid, name: 'debian', ...row }, policy);
   expect(choosePool(facts, located, policy)).toMatchObject({ pool });
 });

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { buildClusterModel, isSameBuild } from '../../../src/features/replication/plan/cluster-model.ts';
-import { withoutFamilies } from '../../../src/features/replication/plan/types.ts';
 import { resolveLineage } from '../../../src/inventory/lineage/lineage.ts';
 import {
   formatMarker,
@@ -112,7 +110,7 @@ describe.each(Object.entries(histories))('with a database that is %s', (_history
       'OUTDATED',
     ],
     ['was deleted before another build arrived', [linkCopy(701, { content: otherBuild })], 700, 'ORPHANED'],
-  ])('the scan and the planner agree on a replica whose link copy %s', (_case, others, sourceVmid, state) => {
+  ])('a scan follows a replica whose link copy %s', (_case, others, sourceVmid, state) => {
     const observation = observe({
       templates: [...others, replica],
       gone: others.some(({ vmid }) => vmid === 700) ? [] : [700],
@@ -121,12 +119,6 @@ describe.each(Object.entries(histories))('with a database that is %s', (_history
     const context = { host: 'south', classes: [], clusterIds: new Set(['north']) };
     const { creates } = reconcileTemplates({ ...context, observation, rows });
     expect(creates.find(({ vmid }) => vmid === 702)).toMatchObject({ sourceVmid, state });
-
-    const { replicas, sources } = buildClusterModel({ ...withoutFamilies, observation, rows, running: [] });
-    const [planned] = replicas.get(`${sourceVmid}/pve2`) ?? [];
-    const source = sources.find(({ vmid }) => vmid === sourceVmid);
-    const compared = planned && source && (isSameBuild(planned, source) ? 'PRESENT' : 'OUTDATED');
-    expect([planned?.vmid, compared ?? 'ORPHANED']).toEqual([702, state]);
   });
 });
 

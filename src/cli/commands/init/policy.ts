@@ -1,8 +1,9 @@
 /** The second part of the setup: what to replicate, and the resulting plan. */
 import { defaultVmidRange } from '../../../domain/defaults.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { countFreeVmids, vmidRangeSchema, type VmidRange } from '../../../domain/vmid.ts';
-import { builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
-import { buildClusterModel, withoutFamilies, type Plan } from '../../../features/replication/index.ts';
+import { defaultPolicy, builtTemplates, type ReplicationPolicy } from '../../../features/placements/index.ts';
+import { evaluateFirstScan, type Plan } from '../../../features/replication/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
 import { listClaims } from '../../../inventory/proof/claims.ts';
 import type { Pins } from '../../../inventory/proof/first-use.ts';
@@ -65,9 +66,11 @@ export async function choosePolicy(
   { goals, lookup, judged }: { goals: ReadonlySet<Goal>; lookup: Lookup; judged: ClusterObservation },
 ): Promise<PolicyEntry> {
   const { options } = context;
-  const { sources } = buildClusterModel({ ...withoutFamilies, observation, rows: [], running: [] });
-  const vmids = new Set(sources.map(({ vmid }) => vmid));
-  const originals = observation.templates.filter(({ vmid }) => vmids.has(vmid));
+  const { templates: rows } = evaluateFirstScan({ observation, policy: defaultPolicy });
+  const copies = new Set(
+    rows.flatMap((row) => (getTemplateRole(row) === 'replica' || row.isBaseCopy ? row.vmid : [])),
+  );
+  const originals = observation.templates.filter(({ vmid }) => !copies.has(vmid));
   const chosen =
     options.template ?? (goals.has('templates') ? await promptTemplates(context, originals) : []);
   const names = chosen && goals.has('images') ? [...chosen, builtTemplates] : chosen;

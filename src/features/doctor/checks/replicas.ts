@@ -10,12 +10,11 @@ import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
 import {
-  buildClusterModel,
+  evaluateFirstScan,
   planReplication,
-  type ClusterModel,
   type Plan,
   type PlannedPlacement,
-  withoutFamilies,
+  type PlanInput,
 } from '../../replication/index.ts';
 import { accessTitles, nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
@@ -40,11 +39,15 @@ export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation
   });
 }
 
+export interface InitialPlan extends Plan {
+  readonly input: PlanInput;
+}
+
 /** Plans the replication run that a new server would start. `observation` must come from `previewProof`. */
 export async function planInitialRun(
   client: ProxmoxClient,
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
-): Promise<Plan & { model: ClusterModel }> {
+): Promise<InitialPlan> {
   const { nodes, storages, templates } = observation;
   const facts = await readClusterFacts({
     client,
@@ -59,14 +62,12 @@ export async function planInitialRun(
   const vmids = templates.flatMap(({ vmid, details }) => (details?.marker ? [] : vmid));
   const sized = await countGuests(client, await readSizes(client, observation, { vmids }));
   const input = {
-    ...withoutFamilies,
-    observation: { ...sized, templates: named },
-    policy,
+    ...evaluateFirstScan({ observation: { ...sized, templates: named }, policy }),
     facts: await addGuestAccess(client, facts),
-    rows: [],
+    pendingRemovals: [],
     running: [],
   };
-  return { ...planReplication(input), model: buildClusterModel(input) };
+  return { ...planReplication(input), input };
 }
 
 /** Plans an initial replication run and reports its blockers and warnings. */

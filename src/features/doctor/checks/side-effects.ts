@@ -1,12 +1,14 @@
 /** Says what the existing and planned replicas mean for backup jobs and permissions. */
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { formatBytes } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import { readProfile } from '../../../inventory/lineage/profile.ts';
 import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listBackupJobs, type BackupJob } from '../../../proxmox/endpoints/cluster.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ReplicationPolicy } from '../../placements/index.ts';
-import type { ClusterModel, Plan } from '../../replication/index.ts';
+import type { Plan, PlanInput } from '../../replication/index.ts';
 import { tryRequest } from '../client.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 import { findReplacingVmid, listAccessDifferences, type Replica } from './access.ts';
@@ -18,30 +20,29 @@ interface SizedReplica extends Replica {
 /** Checks the backup jobs and the ACL, or says that they were not checked. A single node has no replicas. */
 export async function checkSideEffects(
   client: ProxmoxClient,
-  { steps, model }: Plan & { model: ClusterModel },
+  { steps, input }: Plan & { input: PlanInput },
   policy: ReplicationPolicy,
 ): Promise<CheckResult[]> {
-  if (model.nodes.length < 2) return [];
+  if (input.observation.nodes.length < 2) return [];
   const replaced = new Set(steps.map(({ replacesVmid }) => replacesVmid));
-  const originals = model.sources.map(({ profile }) => profile);
-  const existing = [...model.replicas.values()]
-    .flat()
-    .flatMap(({ vmid, node, lineage, observed, profile }) => {
-      if (!observed || replaced.has(vmid)) return [];
-      const copy = { vmid, node, pool: observed.pool, bytes: observed.details.diskBytes };
-      if (!lineage.isPrevious)
-        return { ...copy, sourceVmid: lineage.sourceReused ? undefined : lineage.sourceVmid };
-      // This check has no database. A previous image has its original's name, and its marker names the VMID.
-      const former = { ...profile, vmid: observed.details.marker?.source ?? vmid };
-      return { ...copy, isPrevious: true, sourceVmid: findReplacingVmid(former, originals) };
-    });
+  const originals = input.originals.map(({ profile }) => profile);
+  const existing = input.templates.flatMap((row) => {
+    const { vmid, node, state, sourceVmid, observed } = row;
+    if (getTemplateRole(row) !== 'replica' || !observed || replaced.has(vmid)) return [];
+    const copy = { vmid, node, pool: observed.pool, bytes: observed.details.diskBytes };
+    if (state !== 'PREVIOUS')
+      return { ...copy, sourceVmid: state === 'ORPHANED' ? undefined : (sourceVmid ?? undefined) };
+    // This check has no database. A previous image has its original's name, and its marker names the VMID.
+    const former = { ...readProfile(row), vmid: observed.details.marker?.source ?? vmid };
+    return { ...copy, isPrevious: true, sourceVmid: findReplacingVmid(former, originals) };
+  });
   const replicas = [...existing, ...steps.map((step) => ({ ...step, node: step.targetNode }))];
   const jobs = await tryRequest(listBackupJobs(client));
   const backups =
     'value' in jobs
       ? checkBackupJobs(jobs.value, replicas)
       : [reportOn('backups').warn('NOT_CHECKED', `Backup jobs were not checked: ${jobs.failure.message}`)];
-  return [...backups, ...checkAccess(model, replicas, policy)];
+  return [...backups, ...checkAccess(input, replicas, policy)];
 }
 
 /** Names each enabled job that takes replicas, with their number and provisioned size. */
@@ -83,7 +84,7 @@ function advise({ all, pool }: BackupJob): string {
 }
 
 function checkAccess(
-  { sources, facts = unknownFacts }: ClusterModel,
+  { originals, facts = unknownFacts }: PlanInput,
   replicas: readonly Replica[],
   policy: ReplicationPolicy,
 ): CheckResult[] {
@@ -96,11 +97,11 @@ function checkAccess(
     return [
       warn(
         'NOT_CHECKED',
-        `Permissions on templates were not checked, so no new replica joins a pool: ${cause}`,
+        `Permissions on templates were not checked, so a new replica may stay outside its pool: ${cause}`,
       ),
     ];
   }
-  const observed = sources.filter((source) => source.observed);
+  const observed = originals.filter((original) => original.observed);
   const warnings = listAccessDifferences(facts, { sources: observed, replicas }, policy);
   const checks = new Map(warnings.map(({ code, message }) => [message, warn(code, message)]));
   return checks.size > 0 ? [...checks.values()] : [pass('the same users can clone originals and replicas')];

@@ -17,7 +17,7 @@ import {
 } from '../../../guests/index.ts';
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
-import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
+import type { ClusterHosts, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
@@ -42,8 +42,8 @@ interface DestinationQuery {
   original: ObservedPlanTemplate;
   copy: CopySource;
   input: LinkPlanInput;
-  source: ClusterModel;
-  target: ClusterModel;
+  source: ClusterHosts;
+  target: ClusterHosts;
   ledgers: { target: SpaceLedger };
 }
 

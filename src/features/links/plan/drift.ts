@@ -25,7 +25,7 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
     inheritance: { ...inheritance, isRemote: true },
   };
   if (original.integrity !== 'VERIFIED') return copy;
-  const drift = compareCopy(copy.observed, copy.row, expected);
+  const drift = compareCopy(copy.observed, copy, expected);
   return { ...copy, expected, integrity: 'VERIFIED', integrityCode: null, integrityDetail: null, ...drift };
 }
 

@@ -14,22 +14,24 @@ import {
   findDisplacement,
   findIntegrityExclusion,
   formatWorkKey,
+  isInScope,
   listOwnNamesakes,
   needsRepair,
 } from '../../placements/index.ts';
 import {
-  buildClusterModel,
+  describeHosts,
+  evaluateScan,
   findSourceBlocker,
   isObserved,
-  isRequested,
+  isTransferred,
   listRepairWarnings,
+  listSameNames,
   postponedReason,
-  type ClusterModel,
-  type PlanTemplate,
+  type PlanOriginal,
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate } from './drift.ts';
 import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
-import type { LinkPlacement, LinkPlan, LinkPlanInput, PlannedTransfer } from './types.ts';
+import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkSide, PlannedTransfer } from './types.ts';
 
 /**
  * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and
@@ -39,17 +41,15 @@ export function planLink(input: LinkPlanInput): LinkPlan {
   const { link, source, target } = input;
   const context: TransferContext = {
     input,
-    source: buildClusterModel({ ...source, standings: input.standings, running: [] }),
-    target: buildClusterModel({ ...target, running: [] }),
+    source: evaluateSide(source),
+    target: evaluateSide(target),
     ledgers: {
       source: createSpaceLedger(source.observation.storages, source.policy),
       target: createSpaceLedger(target.observation.storages, target.policy),
     },
     taken: new Set(),
   };
-  const originals = context.source.sources.filter(
-    ({ lineage }) => lineage.role === 'original' && lineage.origin === undefined,
-  );
+  const originals = context.source.originals.filter((original) => !isTransferred(original));
   const blocker = findLinkBlocker(input, context.target);
   const results = deferOtherPools(
     originals.map((original) => ({ original, ...planOriginal(original, context, blocker) })),
@@ -64,6 +64,10 @@ export function planLink(input: LinkPlanInput): LinkPlan {
   };
 }
 
+function evaluateSide({ stored, observation, policy }: LinkSide): TransferContext['source'] {
+  return { ...evaluateScan({ observation, policy }, stored), ...describeHosts(observation) };
+}
+
 interface OriginalPlan {
   line: LinkPlacement;
   step?: PlannedTransfer;
@@ -71,7 +75,7 @@ interface OriginalPlan {
 }
 
 /** The copy that arrives first keeps a name in the target, so another pool's waits while the current one is on its way. */
-function deferOtherPools(plans: readonly (OriginalPlan & { original: PlanTemplate })[]): OriginalPlan[] {
+function deferOtherPools(plans: readonly (OriginalPlan & { original: PlanOriginal })[]): OriginalPlan[] {
   const arriving = plans
     .filter(
       ({ original, line }) =>
@@ -86,7 +90,7 @@ function deferOtherPools(plans: readonly (OriginalPlan & { original: PlanTemplat
   });
 }
 
-function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: Reason): OriginalPlan {
+function planOriginal(original: PlanOriginal, context: TransferContext, blocker?: Reason): OriginalPlan {
   const { input } = context;
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
@@ -120,7 +124,7 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
 
 /** Plans the transfer of an original that has no usable copy. `copy` is the copy to replace, if any. */
 function planNewCopy(
-  { original, copy }: { original: PlanTemplate; copy: PlanTemplate | undefined },
+  { original, copy }: { original: PlanOriginal; copy: PlanOriginal | undefined },
   context: TransferContext,
   blocker?: Reason,
 ): OriginalPlan {
@@ -154,7 +158,7 @@ function planNewCopy(
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : status, reason } };
   };
   if (taken) return { line: { ...base, ...existing, status: 'BLOCKED', reason: taken } };
-  const blockedBy = blocker ?? findSourceBlocker(original, context.source);
+  const blockedBy = blocker ?? findSourceBlocker(original, input.source.observation);
   if (blockedBy) return block(blockedBy);
   if (!isObserved(original))
     return block({
@@ -173,40 +177,25 @@ function planNewCopy(
 }
 
 /** Applies `listOwnNamesakes` to the target as it is now, which may have changed since its last recorded scan. */
-function findTakenName(
-  { name, vmid, row }: PlanTemplate,
-  { input, target }: TransferContext,
-): Reason | undefined {
-  const { policy, observation, nameUses } = input.target;
-  const observed = new Map(observation.templates.map((template) => [template.vmid, template.name]));
-  const recorded = nameUses?.get(name) ?? [];
-  const added = target.sources
-    .filter((other) => other.name === name && isOwn(other))
-    .filter((other) => !recorded.some((use) => use.row?.vmid === other.vmid))
-    .map(({ profile }) => ({ profile, replicas: [], holdsName: true }));
-  const uses = new Map([...(nameUses ?? []), [name, [...recorded, ...added]]]);
-  const original = { name, vmid, versionId: row?.versionId ?? null };
-  // An original that was renamed has given up the name. One that was deleted still holds it.
-  const holder = listOwnNamesakes(original, { policy, nodes: target.nodes, nameUses: uses }).find(
-    ({ row, profile }) => !row || (observed.get(row.vmid) ?? profile.name) === profile.name,
-  );
+function findTakenName(original: PlanOriginal, { input, target }: TransferContext): Reason | undefined {
+  const [holder] = listOwnNamesakes(original, target.evaluation);
   if (!holder) return undefined;
   const message = `The transfer waits, because cluster ${input.link.to} has its own template of this name (${holder.profile.vmid}), has a replica of it, or has just deleted it. "template-hub status" shows the remedies`;
   return { code: 'SAME_NAME', message };
 }
 
-function isOwn({ lineage, integrity }: PlanTemplate): boolean {
-  return lineage.role === 'original' && !lineage.origin && integrity === 'VERIFIED';
+function isOwn(original: PlanOriginal): boolean {
+  return !isTransferred(original) && original.integrity === 'VERIFIED';
 }
 
 /** Under `sameName: merge`, a link brings a name to its target from only one of several merged originals. */
-function findSameNameExclusion(original: PlanTemplate, context: TransferContext): Reason | undefined {
+function findSameNameExclusion(original: PlanOriginal, context: TransferContext): Reason | undefined {
   const { input, source } = context;
   if (input.source.policy.sameName !== 'merge') return undefined;
-  const others = source.listSameNames(original).filter(isOwn);
+  const others = listSameNames(original, source).filter(isOwn);
   const selected = [original, ...others]
     .filter((item) => !findExclusion(item, { input, hasCopy: false }))
-    .sort(byNewestBuild(input.firstScanAt));
+    .sort(byNewestBuild(source.evaluation.firstScanAt));
   const preferred =
     others.find((other) => input.running.has(other.vmid) || findCopy(other, context)) ??
     selected.find(isObserved) ??
@@ -218,11 +207,17 @@ function findSameNameExclusion(original: PlanTemplate, context: TransferContext)
  * Finds the copy of an original, or of the template that it is a rebuild of, in the target cluster. Ignores copies of unrelated templates that once had
  * the original's VMID.
  */
-function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
+function findCopy(original: PlanOriginal, { input, target }: TransferContext): PlanOriginal | undefined {
   const { vmid } = original;
   const { link, source } = input;
-  const linkCopies = target.sources.filter(({ lineage }) => lineage.origin?.clusterId === link.from);
-  const copies = linkCopies.filter(({ lineage }) => lineage.origin?.vmid === vmid);
+  const { findFamily } = source.stored.records;
+  const linkCopies = target.originals
+    .filter(({ sourceClusterId }) => sourceClusterId === link.from)
+    // An estimated profile is that of the copy, but the original's VMID is known.
+    .map((copy) =>
+      copy.profile.isEstimate ? { ...copy, profile: { ...copy.profile, vmid: copy.sourceVmid ?? 0 } } : copy,
+    );
+  const copies = linkCopies.filter(({ sourceVmid }) => sourceVmid === vmid);
   // `findExclusion` reports an original that the link does not select.
   const candidate = {
     ...original.profile,
@@ -233,36 +228,35 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
   return (
     copies.find((copy) => isCurrent(copy, original)) ??
     copies.find(
-      ({ lineage, profile }) =>
-        hasGeneration(original, lineage.origin?.generation) ||
-        findRebuild(profile, [candidate], source.findFamily),
+      ({ sourceGeneration, profile }) =>
+        hasGeneration(original, sourceGeneration ?? undefined) ||
+        findRebuild(profile, [candidate], findFamily),
     ) ??
     linkCopies.find((copy) => hasAdoptedBuild(copy, original)) ??
-    linkCopies.find(({ lineage: { origin }, observed, row, profile }) => {
-      if (!origin || profile.name !== original.name) return false;
+    linkCopies.find((row) => {
+      const { sourceVmid, sourceGeneration, observed, profile } = row;
+      if (sourceVmid === null || profile.name !== original.name) return false;
+      const origin = { clusterId: link.from, vmid: sourceVmid, generation: sourceGeneration ?? undefined };
       const copy = { ...toLinkCopy(origin, observed, row), original: profile };
-      return findLinkedSuccessor(copy, input.target.observation.originals, source.findFamily)?.vmid === vmid;
+      return findLinkedSuccessor(copy, input.target.observation.originals, findFamily)?.vmid === vmid;
     })
   );
 }
 
 /** Returns whether the original is an adopted replica with the same build as the link copy. */
-function hasAdoptedBuild(
-  { row }: Pick<PlanTemplate, 'row'>,
-  { observed, row: source }: PlanTemplate,
-): boolean {
+function hasAdoptedBuild(copy: PlanOriginal, { observed, buildId }: PlanOriginal): boolean {
   // The notes of an original that the scan could not read are unknown, but its recorded build is not.
-  if (!observed) return Boolean(source?.buildId) && source?.buildId === row?.buildId;
+  if (!observed) return buildId !== null && buildId === copy.buildId;
   const { marker } = observed.details;
-  return marker?.kind === 'original' && marker.build !== undefined && marker.build === row?.buildId;
+  return marker?.kind === 'original' && marker.build !== undefined && marker.build === copy.buildId;
 }
 
 /** Returns whether a copy matches its original's generation. An unknown generation counts as a match. */
-function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): boolean {
-  if (mayHaveChangedSinceCopy(original.row, row)) return false;
-  if (hasAdoptedBuild({ row }, original)) return true;
+function isCurrent(copy: PlanOriginal, original: PlanOriginal): boolean {
+  if (mayHaveChangedSinceCopy(original, copy)) return false;
+  if (hasAdoptedBuild(copy, original)) return true;
   const originalGeneration = original.observed?.details.generation;
-  const copyGeneration = lineage.origin?.generation;
+  const copyGeneration = copy.sourceGeneration ?? undefined;
   return (
     originalGeneration === undefined ||
     copyGeneration === undefined ||
@@ -270,14 +264,14 @@ function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): bool
   );
 }
 
-function hasGeneration({ observed }: PlanTemplate, generation: string | undefined): boolean {
+function hasGeneration({ observed }: PlanOriginal, generation: string | undefined): boolean {
   return (observed?.details.equivalentGenerations ?? [observed?.details.generation]).some(
     (id) => id === generation,
   );
 }
 
 function findExclusion(
-  { vmid, name, observed }: PlanTemplate,
+  { vmid, name, observed, withdrawal }: PlanOriginal,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
 ): Reason | undefined {
   const { link, request } = input;
@@ -293,24 +287,21 @@ function findExclusion(
       code: 'NOT_SELECTED',
       message: `Template ${vmid} does not match the link's templates.include setting`,
     };
-  const byVersion = findVersionExclusion(vmid, input);
-  if (byVersion) return byVersion;
+  if (withdrawal)
+    return {
+      code: `VERSION_${withdrawal}`,
+      message: `Template ${vmid} is not transferred because its version was ${withdrawal.toLowerCase()}`,
+    };
   if (hasCopy && link.outdated === 'keep')
     return {
       code: 'OUTDATED_KEPT',
       message: 'The outdated copy is not replaced because the link is configured with "outdated: keep"',
     };
-  if (isRequested(request, { source: { vmid }, node: '' })) return undefined;
+  if (isInScope(request, { vmid, node: '' })) return undefined;
   return {
     code: 'NOT_REQUESTED',
     message: 'The template needs to be transferred, but it was not selected in this replication request',
   };
-}
-
-function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput): Reason | undefined {
-  const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
-  if (retired.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
-  return revoked.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
 }
 
 /**
@@ -323,16 +314,16 @@ const maxLeftovers = 2;
  * Returns the reason why the whole link is blocked, if any. The link is blocked if part of the target cluster
  * cannot be read, because a copy may already exist there.
  */
-function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): Reason | undefined {
+function findLinkBlocker(input: LinkPlanInput, existing: TransferContext['target']): Reason | undefined {
   const { source, target, link, leftovers = [] } = input;
   const clusterBlocker = findClusterBlocker(source.observation) ?? findClusterBlocker(target.observation);
   if (clusterBlocker) return clusterBlocker;
   if (link.paused) return { code: 'PAUSED', message: `The link to cluster ${link.to} is paused` };
-  if (target.paused) {
+  if (existing.evaluation.isPaused) {
     const message = `Replication is paused in target cluster ${link.to}; to resume transfers, run: template-hub replicate resume ${link.to}`;
     return { code: 'PAUSED', message };
   }
-  const trackedVmids = new Set(target.rows.map(({ vmid }) => vmid));
+  const trackedVmids = new Set(target.stored.records.rows.map(({ vmid }) => vmid));
   const unread = target.observation.templates.find(
     ({ vmid, details }) => details === undefined && !trackedVmids.has(vmid),
   );

@@ -30,7 +30,8 @@ import {
 import {
   digestPrivileges,
   digestTemplate,
-  type ClusterModel,
+  type ClusterHosts,
+  type EvaluatedScan,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
@@ -40,8 +41,8 @@ import type { LinkPlanInput, PlannedTransfer } from './types.ts';
 
 export interface TransferContext {
   input: LinkPlanInput;
-  source: ClusterModel;
-  target: ClusterModel;
+  source: EvaluatedScan & ClusterHosts;
+  target: EvaluatedScan & ClusterHosts;
   /** The free space in each cluster after subtracting the space for the transfers planned so far. */
   ledgers: { source: SpaceLedger; target: SpaceLedger };
   /** Target VMIDs already assigned by this plan. */

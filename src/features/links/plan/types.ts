@@ -5,17 +5,14 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type {
-  ClusterEvaluation,
-  PlacementStatus,
-  AttemptInputs,
-  ReplicationPolicy,
-} from '../../placements/index.ts';
-import type { PlanInput } from '../../replication/index.ts';
+import type { PlacementStatus, AttemptInputs, ReplicationPolicy } from '../../placements/index.ts';
+import type { PlanInput, StoredCluster } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** The current state of the source or target cluster. */
-export type LinkSide = Pick<PlanInput, 'findFamily' | 'observation' | 'rows' | 'policy'>;
+export interface LinkSide extends Pick<PlanInput, 'observation' | 'policy'> {
+  stored: StoredCluster;
+}
 
 /** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
@@ -30,10 +27,7 @@ export interface EndpointFacts {
   error?: string;
 }
 
-export interface LinkPlanInput extends Pick<
-  PlanInput,
-  'failures' | 'retired' | 'revoked' | 'standings' | 'firstScanAt' | 'request' | 'postponed'
-> {
+export interface LinkPlanInput extends Pick<PlanInput, 'failures' | 'request' | 'postponed'> {
   link: Link;
   source: LinkSide & {
     facts: ClusterFacts;
@@ -42,9 +36,6 @@ export interface LinkPlanInput extends Pick<
   };
   target: LinkSide & {
     endpoints: readonly EndpointFacts[];
-    paused?: boolean;
-    /** The templates that had each name in the target at its last recorded scan. */
-    nameUses?: ClusterEvaluation['nameUses'];
     facts: ClusterFacts;
     /** The range that applies if the policy has none, and the last VMID used in the range that applies. */
     vmids: { range: VmidRange; lastUsed?: number };

@@ -7,7 +7,7 @@ import { compareStrings } from '../../../lib/compare.ts';
 import { digest } from '../../../lib/digest.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { listFreeSpace, type AttemptInputs, type ReplicationPolicy } from '../../placements/index.ts';
-import type { ObservedPlanTemplate } from './cluster-model.ts';
+import type { ObservedPlanTemplate } from './evaluated-scan.ts';
 import type { PlannedStep } from './types.ts';
 
 export interface StepFacts {

@@ -17,7 +17,7 @@ import {
   type RetryDecision,
 } from '../../placements/index.ts';
 import { digestPrivileges } from './attempt-inputs.ts';
-import type { PlanContext, PlanTemplate } from './cluster-model.ts';
+import { findOrderingClass, type PlanSource, type PlanTemplate } from './evaluated-scan.ts';
 import type { PlanInput } from './types.ts';
 
 /** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
@@ -81,12 +81,12 @@ function findNodeRepairExclusion(
  */
 export function planReplicaUpdate(
   replica: PlanTemplate,
-  source: PlanTemplate,
-  { input, model }: PlanContext,
+  source: PlanSource,
+  input: PlanInput,
 ): UpdateDraft | undefined {
   // An imported copy of a class base is overwritten only on request. Otherwise its node gets a new copy.
-  const isImported = replica.lineage.isBaseCopy && replica.lineage.sourceGeneration === undefined;
-  if (isImported && replica.row?.editDecision !== 'RESTORING') return undefined;
+  const isImported = replica.isBaseCopy && replica.sourceGeneration === null;
+  if (isImported && replica.editDecision !== 'RESTORING') return undefined;
   if (
     replica.integrity !== 'OUTDATED' ||
     source.integrity !== 'VERIFIED' ||
@@ -100,9 +100,14 @@ export function planReplicaUpdate(
     expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
     version: input.facts?.versions.get(replica.observed.node),
-    classId: model.classId,
+    classId: findOrderingClass(source),
   };
-  return draftUpdate(request, { ...input, now: input.observation.at, copy: replica });
+  return draftUpdate(request, {
+    failures: input.failures,
+    request: input.request,
+    now: input.observation.at,
+    copy: replica,
+  });
 }
 
 /** An update in place, which may have to wait after a failure. */

@@ -27,7 +27,7 @@ import { didYouMean } from '../../../lib/suggestions.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { isOwnTag, type ReplicationPolicy } from '../../placements/index.ts';
 import type { RecoveryChoice, RecoveryTarget } from '../types.ts';
-import type { ObservedPlanTemplate } from './cluster-model.ts';
+import type { ObservedPlanTemplate } from './evaluated-scan.ts';
 import { explainChangedCopy } from './recoverable.ts';
 import { chooseRecoveryRoute, listCopyOmissions } from './recovery-differences.ts';
 import { toRouteOptions, type CopyRoute } from './routes.ts';

@@ -1,31 +1,42 @@
+/** Selects the removals of a plan. The evaluation says which replicas are unneeded, and the removal gate comes after. */
 import type { Reason } from '../../../domain/reason.ts';
+import { getTemplateRole } from '../../../domain/template-role.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { isExposed } from '../../../inventory/exposure.ts';
+import { isRebuiltSince } from '../../../inventory/lineage/base-copy-states.ts';
 import { hasExpired } from '../../../inventory/previous-images.ts';
-import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import { isInScope, isUpToDate, listReplacingOriginals } from '../../placements/index.ts';
+import { findRunningStep, isOnline, type PlanContext } from './context.ts';
 import {
-  formatPlacementKey,
-  isOnline,
-  type ClusterModel,
-  type PlanContext,
+  findOrderingClass,
+  isOwnCopy,
+  isTransferred,
+  type PlanOriginal,
+  type PlanSource,
   type PlanTemplate,
-} from './cluster-model.ts';
-import {
-  classifyNodeReplicas,
-  isRequested,
-  listReplacingOriginals,
-  type CopyCandidate,
-} from './placement-rules.ts';
+} from './evaluated-scan.ts';
 import type {
   GateBlockerCode,
   DeferredPlannedRemoval,
   Plan,
   SelectedRemoval,
-  PlanInput,
   PlannedRemoval,
   PlannedStep,
 } from './types.ts';
+
+interface RemovalContext extends PlanContext {
+  /** The originals and link copies. */
+  readonly byVmid: ReadonlyMap<number, PlanOriginal>;
+  /** The IDs of the copies that are surplus or have been replaced. */
+  readonly unneeded: ReadonlySet<number>;
+  readonly steps: readonly PlannedStep[];
+}
+
+interface RemovalDecision {
+  removal: PlannedRemoval;
+  when: 'NOW' | 'LATER' | 'UNCHECKED';
+}
 
 /**
  * Selects the copies to remove: replaced and surplus replicas, copies of retired versions and, if the policy allows,
@@ -33,16 +44,24 @@ import type {
  * linked clones and locks are checked later. Removals in `now` can start; those in `later` must wait for a
  * replacement, and those in `deferred` for a scan that finds the replacement's disks.
  */
-export function planReplicaRemovals(context: PlanContext, steps: readonly PlannedStep[]) {
-  const replicas = [...context.model.replicas.values()].flat();
-  const planned = new Set(
-    steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
-  );
+export function planCopyRemovals(planning: PlanContext, steps: readonly PlannedStep[]) {
+  const { evaluation, templates, originals, bases } = planning;
+  const { surplus, replaced } = evaluation;
+  const unneeded = [...surplus, ...replaced, ...evaluation.bases.flatMap((base) => base.unneeded)];
+  const context = {
+    ...planning,
+    byVmid: new Map(originals.map((original) => [original.vmid, original])),
+    unneeded: new Set(unneeded.map(({ id }) => id)),
+    steps,
+  };
   const decisions = [
-    ...replicas.map((replica) =>
-      replica.lineage.isPrevious ? decideExpiry(replica, context) : decideRemoval(replica, context, planned),
-    ),
-    ...context.model.sources.map((source) => decideLinkCopyRemoval(source, context)),
+    ...templates
+      .filter((row) => getTemplateRole(row) === 'replica')
+      .map((copy) =>
+        copy.state === 'PREVIOUS' ? decideExpiry(copy, context) : decideRemoval(copy, context),
+      ),
+    ...originals.map((original) => decideLinkCopyRemoval(original, context)),
+    ...bases.flatMap((base) => base.replicas.map((copy) => decideBaseCopyRemoval(copy, base, context))),
   ];
   const pick = (when: RemovalDecision['when']) =>
     decisions
@@ -56,89 +75,87 @@ function deferUntilChecked(removal: PlannedRemoval): DeferredPlannedRemoval {
   return { ...removal, reason: { code: 'SUCCESSOR_NOT_READY', message } };
 }
 
-interface RemovalDecision {
-  removal: PlannedRemoval;
-  when: 'NOW' | 'LATER' | 'UNCHECKED';
-}
-
-function decideRemoval(
-  replica: PlanTemplate,
-  { input, model }: PlanContext,
-  planned: ReadonlySet<string>,
-): RemovalDecision | undefined {
-  const { policy } = input;
-  const { lineage, observed, vmid } = replica;
-  const { sourceVmid } = lineage;
-  if (!lineage.marked || !observed || sourceVmid === undefined) return undefined;
-  const removal = describeCopyRemoval(replica, sourceVmid, { input, model });
+function decideRemoval(replica: PlanTemplate, context: RemovalContext): RemovalDecision | undefined {
+  const { policy, evaluation, byVmid } = context;
+  const { vmid, sourceVmid, state, mayBeNewer } = replica;
+  if (!isOwnCopy(replica) || sourceVmid === null) return undefined;
+  const removal = describeCopyRemoval(replica, sourceVmid, context);
   if (!removal) return undefined;
-  const { node, guestKind } = removal;
-  const isBusy = model.running.has(formatPlacementKey(sourceVmid, node));
+  const { node } = removal;
+  const isBusy = findRunningStep(context, { vmid: sourceVmid, node }) !== undefined;
   const retirement = isBusy
     ? undefined
     : ({ removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' } as const);
-  if (input.abandoned.get(vmid)?.isDiscarded) return retirement;
-  const source = lineage.sourceReused
-    ? undefined
-    : model.sources.find(({ vmid: other }) => other === sourceVmid);
-  if (source === undefined) {
-    if (lineage.classId !== undefined || !isSourceLost(replica, guestKind, { input, model }))
-      return undefined;
-    if (input.retiredOrphans.has(vmid)) return retirement;
+  if (evaluation.abandoned.get(vmid)?.isDiscarded) return retirement;
+  if (state === 'ORPHANED') {
+    if (belongsToClass(replica) || !isSourceLost(replica, context)) return undefined;
+    if (evaluation.retiredOrphans.has(vmid)) return retirement;
     return policy.orphans === 'remove'
       ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' }
       : undefined;
   }
-  if (source.lineage.role === 'original' && mustRemoveCopies(sourceVmid, input)) return retirement;
+  // The replicas from before a template's registration as a class base are left to the administrator.
+  const source = byVmid.get(sourceVmid);
+  if (!source) return undefined;
+  if (mustRemoveCopies(source, context)) return retirement;
   // A link copy that needs approval is listed with its replicas, so that one approval covers the whole image.
-  if (lineage.isSuperseded && isReferencedByMarker(vmid, model))
-    return lineage.mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
-  const when = isBusy ? undefined : scheduleRemoval(vmid, { source, node }, { input, model, planned });
-  // Any of these copies may become the one that stays, which is decided when its successor arrives.
-  if (when === 'LATER' && lineage.baseCopy?.hasEarlierDisks) return undefined;
+  if (isTransferred(replica) && isReferencedByMarker(vmid, context))
+    return mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
+  const remaining = [source, ...listReplacingOriginals(source, node, context)];
+  const when = isBusy ? undefined : scheduleRemoval(replica, { source, remaining }, context);
   return when && { removal: { ...removal, cause: 'REPLACED' }, when };
 }
 
+function belongsToClass({ classId, observed }: PlanTemplate): boolean {
+  return classId !== null || observed?.details.marker?.classId !== undefined;
+}
+
+function decideBaseCopyRemoval(
+  copy: PlanTemplate,
+  base: PlanSource,
+  context: RemovalContext,
+): RemovalDecision | undefined {
+  const removal = isOwnCopy(copy) ? describeCopyRemoval(copy, base.vmid, context) : undefined;
+  if (!removal || findRunningStep(context, { vmid: base.vmid, node: removal.node })) return undefined;
+  const when = scheduleRemoval(copy, { source: base, remaining: [base] }, context);
+  // Any copy of the base's earlier disks may become the one that stays, which is decided when its successor arrives.
+  if (when === 'LATER' && copy.state === 'OUTDATED' && !isRebuiltSince(base, copy)) return undefined;
+  return when && { removal: { ...removal, cause: 'REPLACED', classId: findOrderingClass(base) }, when };
+}
+
 /**
- * Decides when a replica that is not current is removed. The scan must have found the disks of what remains: another
- * replica on its node, or else its original and the originals on its node. A template whose storage cannot be listed is
- * VERIFIED, but unchecked.
+ * Decides when a copy is removed, if at all. The scan must have found the disks of what stays: another copy on its
+ * node, or else the `remaining` originals. A template whose storage cannot be listed is VERIFIED, but unchecked.
  */
 function scheduleRemoval(
-  vmid: number,
-  { source, node }: CopyCandidate,
-  context: PlanContext & { planned: ReadonlySet<string> },
+  copy: PlanTemplate,
+  { source, remaining }: { source: PlanSource; remaining: readonly PlanTemplate[] },
+  { unneeded, steps }: RemovalContext,
 ): RemovalDecision['when'] | undefined {
-  const { current, outdated, replaced, surplus } = classifyNodeReplicas({ source, node }, context);
-  const isAmong = (replicas: readonly PlanTemplate[]) => replicas.some((replica) => replica.vmid === vmid);
-  const isOpen = isAmong(replaced.filter(isExposed));
-  const mayReplace = context.input.policy.outdated === 'replace' || isOpen;
-  if (
-    mayReplace &&
-    (isAmong(outdated) || isOpen) &&
-    context.planned.has(formatPlacementKey(source.vmid, node))
-  )
-    return 'LATER';
-  // The replicas from before a template's registration as a class base are left to the administrator.
-  const isMaintained = source.lineage.role === 'original' || context.model.classId !== undefined;
-  const isSurplus = isAmong(surplus) && isMaintained && source.observed;
-  if (!isSurplus && !(mayReplace && isAmong(replaced))) return undefined;
+  const isNeeded = ({ id }: PlanTemplate) => !unneeded.has(id);
+  if (isUpToDate(copy)) {
+    if (!source.observed) return undefined;
+  } else {
+    if (source.policy.outdated !== 'replace' && !isExposed(copy)) return undefined;
+    const isPlanned = steps.some((step) => step.sourceVmid === source.vmid && step.targetNode === copy.node);
+    if (isPlanned && (isNeeded(copy) || isExposed(copy))) return 'LATER';
+  }
+  if (isNeeded(copy)) return undefined;
   const hasDisks = ({ observed }: PlanTemplate) => observed?.details.missingDisks?.length === 0;
-  const originals = [source, ...listReplacingOriginals({ source, node }, context)];
-  return current.some(hasDisks) || originals.every(hasDisks) ? 'NOW' : 'UNCHECKED';
+  const current = source.replicas.filter(
+    (other) => other.node === copy.node && isUpToDate(other) && isNeeded(other),
+  );
+  return current.some(hasDisks) || remaining.every(hasDisks) ? 'NOW' : 'UNCHECKED';
 }
 
 /** Returns whether this scan has confirmed that an orphan's original is permanently gone. */
-function isSourceLost(
-  { lineage: { sourceVmid = 0, sourceReused } }: PlanTemplate,
-  kind: GuestKind,
-  { input, model }: PlanContext,
-): boolean {
-  if (sourceReused)
-    return input.observation.templates.some(
-      ({ vmid, isRead, details }) => vmid === sourceVmid && isRead && details,
-    );
-  return model.gone.has(sourceVmid) && !maySourceReappear(sourceVmid, kind, input);
+function isSourceLost(orphan: PlanTemplate, context: PlanContext): boolean {
+  const { at, templates, gone } = context.observation;
+  // A later scan has found the loss, so this one may still show the original.
+  if (Number(orphan.lastVerifiedAt) > at) return false;
+  const successor = templates.find(({ vmid }) => vmid === orphan.sourceVmid);
+  if (successor) return successor.isRead && successor.details !== undefined;
+  return gone.some((vmid) => vmid === orphan.sourceVmid) && !maySourceReappear(orphan, context);
 }
 
 /**
@@ -146,20 +163,20 @@ function isSourceLost(
  * administrator's choice to delete or keep its templates decides. Otherwise they are removed if the original's
  * version is retired.
  */
-function mustRemoveCopies(vmid: number, { retired, abandoned }: PlanInput): boolean {
-  return abandoned.get(vmid)?.isDiscarded ?? retired.has(vmid);
+function mustRemoveCopies({ vmid, withdrawal }: PlanOriginal, { evaluation }: PlanContext): boolean {
+  return evaluation.abandoned.get(vmid)?.isDiscarded ?? withdrawal === 'RETIRED';
 }
 
 /** Selects a previous image whose days are over. */
 function decideExpiry(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
-  if (!copy.row || !hasExpired(copy.row, context.input.observation.at)) return undefined;
+  if (!hasExpired(copy, context.observation.at)) return undefined;
   const removal = describeCopyRemoval(copy, copy.vmid, context);
   return removal && { removal: { ...removal, cause: 'EXPIRED' }, when: 'NOW' };
 }
 
 /** Selects a link copy for removal if its version is retired. */
-function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
-  if (!copy.lineage.origin || !mustRemoveCopies(copy.vmid, context.input)) return undefined;
+function decideLinkCopyRemoval(copy: PlanOriginal, context: PlanContext): RemovalDecision | undefined {
+  if (!isTransferred(copy) || !mustRemoveCopies(copy, context)) return undefined;
   const removal = describeCopyRemoval(copy, copy.vmid, context);
   return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
 }
@@ -168,26 +185,22 @@ function decideLinkCopyRemoval(copy: PlanTemplate, context: PlanContext): Remova
  * Describes the removal of a copy. Returns undefined if the copy has no lineage marker, if its node is not online,
  * or if the request does not cover `requestedVmid` on that node.
  */
-function describeCopyRemoval(
-  { observed, vmid, ...names }: PlanTemplate,
-  requestedVmid: number,
-  { input, model }: PlanContext,
-) {
+function describeCopyRemoval(copy: PlanTemplate, requestedVmid: number, context: PlanContext) {
+  const { observed, vmid } = copy;
   if (!observed?.details.marker) return undefined;
   const { node, kind: guestKind } = observed;
-  if (!isOnline(model, node) || !isRequested(input.request, { source: { vmid: requestedVmid }, node }))
+  if (!isOnline(context, node) || !isInScope(context.request, { vmid: requestedVmid, node }))
     return undefined;
-  // Use the source that the marker names, because the resolved lineage may point to a newer source.
+  // Use the source that the marker names, because the row may point to a newer source.
   const { source: sourceVmid, token: markerToken } = observed.details.marker;
   return {
     kind: 'REMOVE',
     guestKind,
     vmid,
     node,
-    name: getProxmoxName(names),
+    name: getProxmoxName(copy),
     sourceVmid,
     markerToken,
-    classId: model.classId,
   } as const;
 }
 
@@ -196,9 +209,12 @@ function describeCopyRemoval(
  * guest with the same VMID is considered unrelated if its kind differs, or if both its name and creation time
  * differ.
  */
-function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {
+function maySourceReappear(
+  { sourceVmid, observed }: PlanTemplate,
+  { observation, rows }: PlanContext,
+): boolean {
   const guest = observation.guests.find(({ vmid }) => vmid === sourceVmid);
-  if (guest?.kind !== kind) return false;
+  if (!guest || guest.kind !== observed?.kind) return false;
   const row = rows.find(({ vmid }) => vmid === sourceVmid);
   const isOther = row?.builtAt && guest.builtAt && row.builtAt.getTime() !== guest.builtAt;
   return !isOther || row.name === guest.name;
@@ -208,25 +224,26 @@ function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, r
  * Returns whether other replicas name this one as their source. A copy from another cluster must outlive its
  * own replicas, because their lineage is resolved through it.
  */
-function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean {
-  return [...replicas.values()].flat().some(({ observed }) => observed?.details.marker?.source === vmid);
+function isReferencedByMarker(vmid: number, { templates }: PlanContext): boolean {
+  return templates.some(
+    (row) => getTemplateRole(row) === 'replica' && row.observed?.details.marker?.source === vmid,
+  );
 }
 
 /**
  * Decides which of the originals that are pending removal can be removed now. An original must wait while it
  * has copies. Skips guests that were not scanned, are not on an online node or are no longer originals.
  */
-export function planOriginalRemovals({ input, model }: PlanContext) {
+export function planOriginalRemovals(context: PlanContext) {
   const ready: PlannedRemoval[] = [];
   const deferred: DeferredPlannedRemoval[] = [];
-  for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals) {
-    const source = model.sources.find((candidate) => candidate.vmid === vmid);
-    const isOriginal = source?.lineage.role === 'original' && !source.lineage.origin;
-    if (!isOriginal || !source.observed || source.name !== original.name) continue;
+  for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of context.pendingRemovals) {
+    const source = context.originals.find((candidate) => candidate.vmid === vmid);
+    if (!source?.observed || isTransferred(source) || source.name !== original.name) continue;
     const { node, kind: guestKind } = source.observed;
-    if (!isRequested(input.request, { source, node }) || !isOnline(model, node)) continue;
-    const copies = [...[...model.replicas.values()].flat(), ...model.sources].filter(
-      ({ lineage }) => lineage.sourceVmid === vmid,
+    if (!isInScope(context.request, { vmid, node }) || !isOnline(context, node)) continue;
+    const copies = context.templates.filter(
+      (row) => row.sourceVmid === vmid && getTemplateRole(row) !== 'link-copy' && !row.isBaseCopy,
     );
     const reason = blocker ?? (copies.length > 0 ? describeDependentCopies(vmid, copies) : undefined);
     const removal = {

@@ -16,13 +16,8 @@ import { mayHaveChangedSinceCopy, wasCopyReopened } from '../../../inventory/lin
 import { listDifferences } from '../../../inventory/settings.ts';
 import { isFileStorage } from '../../../proxmox/storage-types.ts';
 import { findNodeExclusion } from '../../placements/index.ts';
-import {
-  formatPlacementKey,
-  isObserved,
-  type ObservedPlanTemplate,
-  type PlanContext,
-  type PlanTemplate,
-} from './cluster-model.ts';
+import type { PlanContext } from './context.ts';
+import { isObserved, isOwnCopy, type ObservedPlanTemplate, type PlanSource } from './evaluated-scan.ts';
 import { findRoute, toRouteOptions, type CopyRoute } from './routes.ts';
 import type { StepDraft } from './step-draft.ts';
 
@@ -30,7 +25,7 @@ import type { StepDraft } from './step-draft.ts';
  * Lists the templates that can be cloned: the source, then its verified, current and unmodified replicas. The
  * first entry defines what a new copy must look like.
  */
-export function listCopies(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
+export function listCopies(source: PlanSource, context: PlanContext): ObservedPlanTemplate[] {
   if (!isObserved(source)) return listSubstitutes(source, context);
   const { generation, settings, inheritance } = source.observed.details;
   const replicas = listIntactReplicas(source, generation, context)
@@ -44,33 +39,32 @@ export function listCopies(source: PlanTemplate, context: PlanContext): Observed
 }
 
 /** Lists the replicas that can be cloned while the source's node is offline, the most complete first. */
-export function listSubstitutes(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
-  const { row, node, integrity, observed } = source;
-  if (observed || integrity !== 'VERIFIED' || !row?.generation) return [];
-  if (!context.model.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
-  if (row.onSharedStorage && context.input.policy.sharedStorage === 'skip') return [];
+export function listSubstitutes(source: PlanSource, context: PlanContext): ObservedPlanTemplate[] {
+  const { generation, node, integrity, observed, policy } = source;
+  if (observed || integrity !== 'VERIFIED' || !generation) return [];
+  if (!context.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
+  if (source.onSharedStorage && policy.sharedStorage === 'skip') return [];
   return selectSubstitutes(
-    listIntactReplicas(source, row.generation, context),
+    listIntactReplicas(source, generation, context),
     ({ observed }) => observed.details,
   );
 }
 
 function listIntactReplicas(
-  source: PlanTemplate,
+  source: PlanSource,
   generation: string,
-  { input, model }: PlanContext,
+  context: PlanContext,
 ): ObservedPlanTemplate[] {
-  if (input.policy.copyFrom === 'originals') return [];
-  return model.nodes
-    .filter(({ name }) => !findBlocker(model, { node: name, purpose: 'copy' }))
-    .filter(({ name }) => !findNodeExclusion(input.policy, name))
-    .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
+  const { policy, replicas } = source;
+  if (policy.copyFrom === 'originals') return [];
+  const isUsable = (node: string) =>
+    !findBlocker(context, { node, purpose: 'copy' }) && !findNodeExclusion(policy, node);
+  return replicas
     .filter(isObserved)
     .filter(({ integrity, observed }) => integrity === 'VERIFIED' && !observed.lock)
-    .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
+    .filter((copy) => isOwnCopy(copy) && copy.sourceGeneration === generation && isUsable(copy.observed.node))
     // A template that was temporarily a regular guest may have been modified.
-    .filter(({ row }) => !mayHaveChangedSinceCopy(source.row, row) && !wasCopyReopened(row))
-    .sort((a, b) => a.vmid - b.vmid);
+    .filter((copy) => !mayHaveChangedSinceCopy(source, copy) && !wasCopyReopened(copy));
 }
 
 /** A template that can be cloned. An entry without a VMID refers to a planned copy. */
@@ -91,10 +85,9 @@ export function planSources(
   siblings: readonly StepDraft[],
   context: PlanContext & { ledger: SpaceLedger },
 ): SourceRoute[] {
-  const { step, route: planned } = draft;
+  const { step, route: planned, policy } = draft;
   const { cloneSourceVmid, cloneSourceNode, targetNode: target } = step;
-  const { policy } = context.input;
-  const { facts } = context.model;
+  const { facts } = context;
   const others = listCandidates(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
     if (vmid === cloneSourceVmid || layout.node === target) return [];
     if (findVersionBlocker({ node: layout.node, facts }, { node: target, facts })) return [];
@@ -111,8 +104,8 @@ export function planSources(
       source: { ...layout, disks },
       target,
       policyStorage: step.targetStorage,
-      storages: context.model.storages,
-      nodes: context.model.nodes,
+      storages: context.storages,
+      nodes: context.nodes,
       fullCloneOnly: policy.fullCloneOnly === 'replicate',
     });
     if ('reason' in result || formatDestination(result.route) !== formatDestination(planned)) return [];
@@ -136,10 +129,10 @@ function listCandidates(
   context: PlanContext,
 ): SourceCandidate[] {
   const existing = copies.flatMap(({ vmid, observed: { kind, node, details } }) => {
-    const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
+    const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.storages);
     return 'source' in resolved ? { vmid, layout: resolved.source } : [];
   });
-  if (context.input.policy.copyFrom === 'originals') return existing;
+  if (context.policy.copyFrom === 'originals') return existing;
   const future = siblings
     .filter((sibling) => removesSubsetOf(sibling.step.prepare, step.prepare))
     .map((sibling) => ({ layout: predictLayout(sibling, context) }));
@@ -157,10 +150,10 @@ function removesSubsetOf(first: CopyPreparation, { detach, remove }: CopyPrepara
 }
 
 /** Predicts the storages and formats of the copy that a step creates. */
-function predictLayout({ step, layout }: StepDraft, { model }: PlanContext): CopySource {
+function predictLayout({ step, layout }: StepDraft, { storages }: PlanContext): CopySource {
   const { targetNode: node, targetStorage, clone, prepare } = step;
   const disks = layout.disks.map((disk) => {
-    const storage = model.storages.find(node, targetStorage ?? disk.storage.name) ?? disk.storage;
+    const storage = storages.find(node, targetStorage ?? disk.storage.name) ?? disk.storage;
     if (layout.kind === 'lxc' && storage.type !== disk.storage.type)
       return { ...disk, storage, format: storage.type === 'zfspool' ? 'subvol' : 'raw' } as const;
     const keepsFormat = layout.kind === 'lxc' || isFileStorage(storage.type);

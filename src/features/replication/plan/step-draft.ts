@@ -25,23 +25,25 @@ import {
   type ReplicationPolicy,
 } from '../../placements/index.ts';
 import { computeAttemptInputs } from './attempt-inputs.ts';
-import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
+import type { PlanContext } from './context.ts';
+import { findOrderingClass, type ObservedPlanTemplate, type PlanSource } from './evaluated-scan.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
 import { methodsByCost, type PlannedStep } from './types.ts';
 
 export interface DraftRequest {
-  source: PlanTemplate;
+  source: PlanSource;
   /** The template that the copy must match: the source or, if its node is offline, a replica. */
   reference: ObservedPlanTemplate;
   /** The guests that can be cloned: the source first, then its current replicas. */
   copies: readonly ObservedPlanTemplate[];
   target: string;
-  policy: ReplicationPolicy;
-  model: ClusterModel;
   replacesVmid?: number;
-  reservedNames?: ReadonlySet<string>;
-  /** Whether the copy gets neither the name nor the tags of its original, because they select a namesake. */
-  yieldsName?: boolean;
+}
+
+interface Drafting extends DraftRequest {
+  /** The source's. */
+  policy: ReplicationPolicy;
+  context: PlanContext;
 }
 
 /** A planned copy step for which storage space has not been reserved yet. */
@@ -49,6 +51,7 @@ export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
   warnings: Reason[];
+  policy: ReplicationPolicy;
   /** The drives of the guest that the step prefers to clone. */
   layout: CopySource;
   /** The existing templates that would produce an identical copy if cloned. */
@@ -56,10 +59,13 @@ export interface StepDraft {
 }
 
 /** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
-export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
-  const { policy, model } = request;
+export function draftStep(asked: DraftRequest, context: PlanContext): StepDraft | { reason: Reason } {
+  const { policy } = asked.source;
+  const request = { ...asked, policy, context };
   // The copies of a class's base leave a range that the datacenter excludes.
-  const excluded = model.classId === undefined && findExcludedRange(policy.vmidRange, model.facts?.vmidRule);
+  const excluded =
+    findOrderingClass(asked.source) === undefined &&
+    findExcludedRange(policy.vmidRange, context.facts?.vmidRule);
   if (excluded) return { reason: excluded };
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
@@ -83,7 +89,7 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
 }
 
 /** Returns whether a replica has everything that the new copy needs, such as an ISO or a hook script. */
-function givesSameResult(request: DraftRequest, { copy, route }: SelectedRoute): boolean {
+function givesSameResult(request: Drafting, { copy, route }: SelectedRoute): boolean {
   const { reference } = request;
   if (copy === reference) return true;
   const { prepare } = prepareCopy(request, route);
@@ -97,22 +103,22 @@ function getRouteCost(route: CopyRoute): number {
 
 function routeFrom(
   copy: ObservedPlanTemplate,
-  { target, policy, model }: DraftRequest,
+  { target, policy, context }: Drafting,
 ): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
   const { kind, node, details } = copy.observed;
-  const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
+  const described = resolveCopySource({ kind, node, disks: details.disks }, context.storages);
   if ('reason' in described) return described;
   const result = findRoute({
     source: described.source,
     target,
     policyStorage: getTargetStorage(policy, target),
-    storages: model.storages,
-    nodes: model.nodes,
+    storages: context.storages,
+    nodes: context.nodes,
     fullCloneOnly: policy.fullCloneOnly === 'replicate',
   });
   if ('reason' in result) return result;
   const source = { vmid: copy.vmid, node, migrates: result.route.migrate !== undefined, location: policy };
-  const reason = findBlocker(model, { node: target, purpose: 'copy', guest: details, source });
+  const reason = findBlocker(context, { node: target, purpose: 'copy', guest: details, source });
   return reason ? { reason } : { ...result, layout: described.source };
 }
 
@@ -122,38 +128,41 @@ interface SelectedRoute {
 }
 
 function buildDraft(
-  request: DraftRequest,
+  request: Drafting,
   { copy, route, layout }: SelectedRoute & { layout: CopySource },
   choice: PoolChoice,
 ): Omit<StepDraft, 'copies'> {
-  const { reference, policy, model } = request;
+  const { reference, policy, context } = request;
   const { prepare, warnings } = prepareCopy(request, route);
   const step = {
     ...buildStep(request, { copy, route, prepare }),
     pool: choice.pool,
-    expected: estimateCopy(route, layout, model),
+    expected: estimateCopy(route, layout, context),
   };
-  const { clusterId, facts, storages } = model;
+  const { facts, storages } = context;
+  const { clusterId } = context.observation;
   const inputs = computeAttemptInputs({ clusterId, step, source: reference, copy, policy, storages, facts });
   return {
     step: { ...step, inputs },
     route,
+    policy,
     layout,
     warnings: [...warnings, ...choice.warnings],
   };
 }
 
-function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof choosePool> {
+function planPool({ source, policy, context }: Drafting): ReturnType<typeof choosePool> {
   // The pool of a class is meant to give its users access to the copies, whether or not they may clone the base.
-  if (model.classId !== undefined && policy.pool !== undefined) return { pool: policy.pool, warnings: [] };
-  const { facts = unknownFacts } = model;
+  const isBase = findOrderingClass(source) !== undefined;
+  if (isBase && policy.pool !== undefined) return { pool: policy.pool, warnings: [] };
+  const { facts = unknownFacts } = context;
   const original = locateOriginal(source, policy);
   const choice = choosePool(facts, original, policy);
   if ('reason' in choice) return choice;
-  const reason = model.classId === undefined && findExposureBlocker(facts, original, choice);
+  const reason = !isBase && findExposureBlocker(facts, original, choice);
   if (reason) return { reason };
   const { pool, warnings } = choice;
-  return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(model)] : warnings };
+  return { pool, warnings: pool === undefined ? [...warnings, ...listPoolWarnings(context)] : warnings };
 }
 
 /**
@@ -164,7 +173,7 @@ function planPool({ source, policy, model }: DraftRequest): ReturnType<typeof ch
  * @see `GET /cluster/resources` in pve-manager, `PVE/API2/Cluster.pm`, and `clone_vm` in qemu-server,
  *   `src/PVE/API2/Qemu.pm`
  */
-function listPoolWarnings({ facts }: ClusterModel): Reason[] {
+function listPoolWarnings({ facts }: PlanContext): Reason[] {
   if (!facts?.permissions || facts.isRoot) return [];
   if (Object.values(facts.permissions).some((granted) => requiredTo.readPools in granted)) return [];
   const message = `If the original is in a pool, the replica cannot join it. Grant ${requiredTo.readPools} on /pool to the Proxmox account`;
@@ -177,7 +186,7 @@ function listPoolWarnings({ facts }: ClusterModel): Reason[] {
  *
  * @see `volume_export` in pve-storage, `src/PVE/Storage/ZFSPoolPlugin.pm` and `src/PVE/Storage/Plugin.pm`
  */
-function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages }: ClusterModel) {
+function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages }: PlanContext) {
   const via = storages.find(node, route.clone.storage ?? '');
   const sent = disks.map(({ storage, size, written = size }) => {
     const { shared, type } = via ?? storage;
@@ -190,26 +199,29 @@ function estimateCopy(route: CopyRoute, { node, disks }: CopySource, { storages 
   };
 }
 
-function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRoute) {
-  const { facts = unknownFacts } = model;
+function prepareCopy({ reference, target, context }: Drafting, route: CopyRoute) {
+  const { facts = unknownFacts } = context;
   return planPreparation({
     template: formatTemplate(reference),
     guest: reference.observed.details,
     origin: { node: reference.observed.node, facts },
     node: target,
     migration: route.migrate ? 'local' : 'none',
-    nodes: model.nodes,
+    nodes: context.nodes,
     facts,
-    storages: model.storages,
+    storages: context.storages,
   });
 }
 
 function buildStep(
-  { source, reference, target, policy, model, replacesVmid, reservedNames, yieldsName }: DraftRequest,
+  { source, reference, target, policy, context, replacesVmid }: Drafting,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'inputs' | 'expected'> {
   const { vmid, name } = source;
   const { observed } = reference;
+  const { reservedNames, yieldingNodes } = context.evaluation;
+  // The copy then gets neither the name nor the tags of its original, because they select a namesake.
+  const yieldsName = yieldingNodes.get(vmid)?.includes(target);
   const pattern = yieldsName ? namesakePattern : policy.namePattern;
   const originalTags = yieldsName ? [] : observed.tags;
   const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);
@@ -219,7 +231,7 @@ function buildStep(
     method: route.method,
     sourceVmid: vmid,
     sourceNode: source.node ?? observed.node,
-    sourceGeneration: source.observed?.details.generation ?? source.row?.generation ?? unknownGeneration,
+    sourceGeneration: source.observed?.details.generation ?? source.generation ?? unknownGeneration,
     content: digestContent(observed.details, prepare),
     cloneSourceVmid: copy.vmid,
     cloneSourceNode: copy.observed.node,
@@ -232,17 +244,17 @@ function buildStep(
     tags: computeInitialTags(policy.tags, originalTags),
     bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
-    storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),
+    storages: [...new Set([...listSourceStorageKeys(copy, context), ...writtenStorages])].sort(),
     replacesVmid,
-    classId: model.classId,
+    classId: findOrderingClass(source),
     vmidRange: policy.vmidRange,
   };
 }
 
-function listSourceStorageKeys({ observed }: ObservedPlanTemplate, model: ClusterModel): string[] {
+function listSourceStorageKeys({ observed }: ObservedPlanTemplate, context: PlanContext): string[] {
   return observed.details.disks.flatMap(({ storage, cdrom, unused }) => {
     const found =
-      storage === undefined || cdrom || unused ? undefined : model.storages.find(observed.node, storage);
+      storage === undefined || cdrom || unused ? undefined : context.storages.find(observed.node, storage);
     return found ? [getStorageKey(found)] : [];
   });
 }

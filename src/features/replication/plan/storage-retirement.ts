@@ -10,13 +10,15 @@ import type { Disk } from '../../../proxmox/guests/disks.ts';
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import { getTargetStorage } from '../../placements/index.ts';
 import type { RemainingGroup } from '../types.ts';
-import type { PlanContext } from './cluster-model.ts';
-import { findSourceBlocker, listExcludedReplicas } from './placement-rules.ts';
+import type { PlanContext } from './context.ts';
+import { listExcludedReplicas } from './excluded-replicas.ts';
 import { formatRemoveCommand, type RemainingFacts } from './remaining.ts';
 import { listCopies } from './sources.ts';
 import { draftStep } from './step-draft.ts';
+import { findSourceBlocker } from './work.ts';
 
-export interface StorageRetirement extends PlanContext {
+export interface StorageRetirement {
+  readonly context: PlanContext;
   readonly storage: string;
   readonly facts: RemainingFacts;
   /** The VMIDs of the replicas that are removed. */
@@ -64,7 +66,7 @@ function listVolumes(disks: readonly Disk[], storage: string): Disk[] {
 
 /** Warns that nodes lack their templates until the next run, and of the replicas that it would not make elsewhere. */
 export function listStorageWarnings(retirement: StorageRetirement): string[] {
-  const excluded = listExcludedReplicas(retirement);
+  const excluded = listExcludedReplicas(retirement.context).map(({ vmid }) => vmid);
   const replicas = retirement.facts.templates.filter(
     ({ vmid, state }) =>
       retirement.removed.has(vmid) &&
@@ -85,15 +87,16 @@ export function listStorageWarnings(retirement: StorageRetirement): string[] {
 
 /** Asks the planner where a removed replica would be made again. The result completes a sentence about the replica. */
 function findReplacementProblem(replica: Template, retirement: StorageRetirement): string | undefined {
-  const { input, model, removed, storage } = retirement;
-  const source = model.sources.find(({ vmid }) => vmid === replica.sourceVmid);
-  const copies = source ? listCopies(source, retirement).filter(({ vmid }) => !removed.has(vmid)) : [];
+  const { context, removed, storage } = retirement;
+  const source = context.originals.find(({ vmid }) => vmid === replica.sourceVmid);
+  const copies = source ? listCopies(source, context).filter(({ vmid }) => !removed.has(vmid)) : [];
   const [reference] = copies;
   if (!source || !reference) return 'cannot be made again while the original is unavailable.';
-  const blocker = source.integrity === 'VERIFIED' ? undefined : findSourceBlocker(source, model);
+  const blocker =
+    source.integrity === 'VERIFIED' ? undefined : findSourceBlocker(source, context.observation);
   const draft = blocker
     ? { reason: blocker }
-    : draftStep({ source, reference, copies, target: replica.node ?? '', policy: input.policy, model });
+    : draftStep({ source, reference, copies, target: replica.node ?? '' }, context);
   if ('reason' in draft) return `cannot be made again now: ${draft.reason.message}`;
   const returns = draft.layout.disks.some(
     (disk) => (draft.step.targetStorage ?? disk.storage.name) === storage,
@@ -111,13 +114,13 @@ export function listStayingOnStorage(
   retirement: StorageRetirement,
   students: readonly StoredGuest[],
 ): RemainingGroup[] {
-  const { facts, removed, storage, input } = retirement;
+  const { facts, removed, storage, context } = retirement;
   const { clusterId } = facts;
   const templates = facts.templates.flatMap((row) => {
     const { vmid, proxmoxName: name, node, kind, state } = row;
     if (state === 'MISSING' || node === null || removed.has(vmid)) return [];
-    const disks = findDisks(row, input.observation);
-    if (!disks && !isOnStorage(row, storage, input.observation)) return [];
+    const disks = findDisks(row, context.observation);
+    if (!disks && !isOnStorage(row, storage, context.observation)) return [];
     const isIntactReplica = getTemplateRole(row) === 'replica' && isIntactCopy(row);
     return { vmid, name, node, kind, disks, isIntactReplica, code: classify(row, retirement) };
   });
@@ -154,14 +157,14 @@ function classify(row: Template, { facts, lastCopies }: StorageRetirement): keyo
 
 /** Gives only commands that Proxmox accepts (`move_vm_disk` in qemu-server, `move_volume` in pve-container). */
 function adviseMove(guest: StoredGuest, reason: string, retirement: StorageRetirement) {
-  const { storage, model, input } = retirement;
+  const { storage, context } = retirement;
   const { vmid, node, disks } = guest;
   const postpone = (step: string) => ({
     advice: `${reason} ${step}, then repeat this preview.`,
     commands: [],
   });
   if (!disks) return postpone(`Its disks are unknown. Check that ${node} is online`);
-  if (!model.storages.find(node, storage)?.active) return postpone(`Make ${storage} available on ${node}`);
+  if (!context.storages.find(node, storage)?.active) return postpone(`Make ${storage} available on ${node}`);
   if (guest.hasSnapshots) return postpone('Snapshots cannot be moved. Delete them');
   const volumes = listVolumes(disks, storage);
   const attached = volumes.filter(({ unused }) => !unused);
@@ -171,7 +174,7 @@ function adviseMove(guest: StoredGuest, reason: string, retirement: StorageRetir
     : [];
   const unusedAdvice = `Delete its unused volumes on ${storage} (${unused.join(', ')}) if you no longer need them.`;
   if (attached.length === 0) return { advice: unusedAdvice, commands: deletions };
-  const observed = input.observation.guests.find((other) => other.vmid === vmid);
+  const observed = context.observation.guests.find((other) => other.vmid === vmid);
   const needsShutdown =
     guest.kind === 'LXC' || attached.some(({ drive, cloudinit }) => cloudinit || drive === 'tpmstate0');
   if (observed?.running && needsShutdown) return postpone('Shut it down');
@@ -189,8 +192,8 @@ function adviseMove(guest: StoredGuest, reason: string, retirement: StorageRetir
 }
 
 /** Chooses the policy's storage if it can take the guest, and otherwise the best other storage of its node. */
-function chooseTarget({ node, kind }: StoredGuest, { storage, model, input }: StorageRetirement) {
-  return [getTargetStorage(input.policy, node), undefined]
-    .flatMap((named) => listDestinations(model.storages, node, fromRowKind(kind), named))
+function chooseTarget({ node, kind }: StoredGuest, { storage, context }: StorageRetirement) {
+  return [getTargetStorage(context.policy, node), undefined]
+    .flatMap((named) => listDestinations(context.storages, node, fromRowKind(kind), named))
     .find(({ name }) => name !== storage)?.name;
 }

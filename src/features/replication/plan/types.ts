@@ -1,4 +1,4 @@
-import type { ReplicationStep, Template } from '../../../../prisma/types.ts';
+import type { ReplicationStep } from '../../../../prisma/types.ts';
 import type { Reason } from '../../../domain/reason.ts';
 import type {
   CopyPreparation,
@@ -8,22 +8,17 @@ import type {
   SourceRoute,
 } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
-import type { IntegrityRow } from '../../../inventory/integrity.ts';
-import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
-import type { LineageRow } from '../../../inventory/lineage/lineage.ts';
-import type { FamilyLookup } from '../../../inventory/lineage/successors.ts';
-import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type {
-  AbandonedBuild,
-  AliasDemand,
   AttemptInputs,
   BaseOrder,
   FailedAttempt,
-  PlacementStatus,
+  FoundBlocker,
+  Need,
+  PlacementScope,
   ReplicationPolicy,
-  Standing,
 } from '../../placements/index.ts';
+import type { EvaluatedScan } from './evaluated-scan.ts';
 
 /**
  * How a replica reaches its node:
@@ -51,20 +46,12 @@ export const methodsByCost = [
  * The planned status of one original or class base on one node. A plan has an entry for every pair of
  * template and node.
  */
-export interface PlannedPlacement {
+export interface PlannedPlacement extends Need {
   sourceVmid: number;
   sourceName: string;
   node: string;
-  status: PlacementStatus;
-
-  /** Whether the node already has a current replica, but needs another because the version has several aliases. */
-  isAdditional?: boolean;
-  /** VMID of the original or replica on the node. */
-  vmid?: number;
   /** The copy method, if the plan has a step for this placement. */
   method?: CopyMethod | 'UPDATE';
-  /** The reason no copy is planned. */
-  reason?: Reason;
   /** Whether a failed copy or update may be retried at once, because a possible cause of the failure has changed. */
   canRetryEarly?: boolean;
   /** Problems that do not prevent the planned copy. */
@@ -183,6 +170,8 @@ export interface Plan {
   blocker?: Reason;
   /** All placements, sorted by source and node. */
   placements: PlannedPlacement[];
+  /** The blockers because of which another merged original serves a node. The evaluation needs them to choose alike. */
+  passedOver: FoundBlocker[];
   /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
   /**
@@ -206,88 +195,13 @@ export interface Plan {
   laterRemovals: PlannedRemoval[];
 }
 
-/**
- * The `Template` columns that the planner reads. They supply the lineage of replicas that have no marker, and
- * describe templates that the scan could not read.
- */
-export interface PlanRow
-  extends Omit<LineageRow, 'createdAt'>, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
-  node: string | null;
-  assignedName?: string | null;
-  buildId?: string | null;
-  keptUntil?: Date | null;
-  /** Tags from the last scan, separated by semicolons. */
-  tags?: string;
-  pool?: string | null;
-  onSharedStorage?: boolean | null;
-  hasStaleBase?: boolean;
-  cloneStorageNames?: string | null;
-  storageNames?: string | null;
-  /** When a scan last found that the template was missing or had become a regular guest. */
-  reopenedAt: Date | null;
-  /**
-   * The guest's creation time, from `ctime` in a VM's `meta` option (`new_meta_info_string` in qemu-server). Proxmox
-   * does not record it for containers.
-   */
-  builtAt: Date | null;
-  kind?: Template['kind'];
-  versionId?: number | null;
-  state: NonNullable<LineageRow['state']>;
-}
+/** An unfinished copy or update. Its `vmid` is null until it has claimed one. */
+export type RunningStep = Pick<ReplicationStep, 'sourceVmid' | 'targetNode' | 'vmid' | 'classId'>;
 
-/** An unfinished step. Its `vmid` is null until it has claimed one. */
-export type RunningStep = Pick<ReplicationStep, 'kind' | 'sourceVmid' | 'targetNode' | 'vmid'> &
-  Partial<Pick<ReplicationStep, 'classId'>>;
-
-/** What families add to a plan. Each fact is required, so that no caller can forget one. */
-interface FamilyPlanFacts {
-  findFamily: FamilyLookup;
-  /** VMIDs of originals that are no longer replicated because their version is retired. */
-  retired: ReadonlySet<number>;
-  /** VMIDs of the replicas whose original was deleted, and whose version is retired. */
-  retiredOrphans: ReadonlySet<number>;
-  /** The originals and copies that a removed family built, by VMID. */
-  abandoned: ReadonlyMap<number, AbandonedBuild>;
-  /** VMIDs of originals that get no new copies because their version is revoked. */
-  revoked: ReadonlySet<number>;
-  /** The replicas that each original needs for its aliases, keyed by the VMID of the original. */
-  aliases: ReadonlyMap<number, AliasDemand>;
-  /** VMIDs of the templates that have an alias or are about to get one. */
-  aliasHolders: ReadonlySet<number>;
-  /** The names of aliases, which no replica gets as its regular name. */
-  reservedNames: ReadonlySet<string>;
+export interface PlanInput extends EvaluatedScan {
+  running: readonly RunningStep[];
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals: readonly (PendingOriginalRemoval & { readonly blocker?: Reason<GateBlockerCode> })[];
-}
-
-/** For a plan that has no database, such as the preview of a first run. */
-export const withoutFamilies: FamilyPlanFacts = {
-  findFamily: () => undefined,
-  retired: new Set(),
-  retiredOrphans: new Set(),
-  abandoned: new Map(),
-  revoked: new Set(),
-  aliases: new Map(),
-  aliasHolders: new Set(),
-  reservedNames: new Set(),
-  pendingRemovals: [],
-};
-
-export interface PlanInput extends FamilyPlanFacts {
-  observation: ClusterObservation;
-  policy: ReplicationPolicy;
-  rows: readonly PlanRow[];
-  running: readonly RunningStep[];
-  /** The standing orders that are in force, by class ID. */
-  baseOrders?: ReadonlyMap<number, BaseOrder>;
-  /** The start of the cluster's first scan, in epoch milliseconds. Undefined until that scan is recorded. */
-  firstScanAt?: number;
-  /** VMIDs of the recorded originals that do not count as separate builds (see `hasBuildDate`). */
-  undated?: ReadonlySet<number>;
-  /** The standing of each original that shares its name, by VMID. */
-  standings?: ReadonlyMap<number, Standing>;
-  /** The nodes on which an original's replicas yield their name to a namesake, by the VMID of the original. */
-  yieldingNodes?: ReadonlyMap<number, readonly string[]>;
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
   /** The copies, updates and transfers whose last attempt has failed. */
@@ -306,19 +220,7 @@ export interface BaseRegistration {
   readonly dryRun: boolean;
 }
 
-/** A source VMID and a target node. */
-export interface PlacementKey {
-  vmid: number;
-  node: string;
-}
-
-export interface PlanRequest {
-  /** VMIDs of the templates to replicate. Defaults to all templates. */
-  vmids?: readonly number[];
-  /** Target nodes. Defaults to all nodes. */
-  nodes?: readonly string[];
-  /** The specific template and node pairs to replicate. Defaults to all pairs. */
-  places?: readonly PlacementKey[];
+export interface PlanRequest extends PlacementScope {
   /** Whether to skip the wait after a failure. */
   retry?: boolean;
 }

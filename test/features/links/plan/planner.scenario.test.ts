@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
-import { withoutFamilies } from '../../../../src/features/replication/index.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { failedAttempt } from '../../../support/failed-attempt.ts';
@@ -15,6 +14,7 @@ import {
   storage,
   template,
 } from '../../replication/plan/support/observed.ts';
+import { toStoredCluster } from '../../replication/plan/support/plan-case.ts';
 import { northToSouth } from '../support/two-sites.ts';
 
 const all = { permissions: undefined };
@@ -29,26 +29,28 @@ function toGuest({ vmid, kind, node: place, name, tags }: ObservedTemplate): Obs
 }
 
 type Parts = Partial<Omit<LinkPlanInput, 'target' | 'source'>> & {
+  retired?: ReadonlySet<number>;
   target?: Partial<LinkPlanInput['target']>;
 };
 
 function plan(
   originals: ObservedTemplate[],
   copies: ObservedTemplate[] = [],
-  { target, ...more }: Parts = {},
+  { target, retired, ...more }: Parts = {},
 ) {
   const north = { ...cluster(...originals), clusterId: 'north', guests: originals.map(toGuest) };
   const south = { ...cluster(...copies), clusterId: 'south', guests: copies.map(toGuest) };
-  const { findFamily, retired, revoked } = withoutFamilies;
   return planLink({
     link: plain,
-    retired,
-    revoked,
-    source: { findFamily, observation: north, rows: [], facts: unknownFacts, policy: defaultPolicy },
+    source: {
+      observation: north,
+      stored: toStoredCluster(north, { retired }),
+      facts: unknownFacts,
+      policy: defaultPolicy,
+    },
     target: {
-      findFamily,
       observation: south,
-      rows: [],
+      stored: toStoredCluster(south),
       endpoints: endpoints,
       facts: unknownFacts,
       policy: defaultPolicy,

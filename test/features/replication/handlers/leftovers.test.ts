@@ -13,6 +13,7 @@ function planWith(status: PlacementStatus): Plan {
   return {
     clusterId: 'lab',
     placements: [placement],
+    passedOver: [],
     steps: [],
     storageUse: [],
     updates: [],

@@ -12,6 +12,7 @@ import { readCloneState } from '../../../../src/guests/step-state.ts';
 import { toRowKind } from '../../../../src/inventory/template-rows.ts';
 import type { StepRow } from '../../../../src/jobs/rows.ts';
 import { createVault } from '../../../../src/lib/vault.ts';
+import { vary } from '../plan/support/plan-case.ts';
 import { planInput } from '../plan/support/plan-input.ts';
 import { buildStep } from '../support/rows.ts';
 
@@ -34,7 +35,7 @@ async function check(test: (planned: PlannedStep, row: StepRow) => void): Promis
   await fc.assert(
     fc.property(withLimit, ([input, bandwidthLimit]) => {
       const policy = { ...input.policy, bandwidthLimit };
-      for (const planned of planReplication({ ...input, policy }).steps) test(planned, toRow(planned));
+      for (const planned of planReplication(vary(input, { policy })).steps) test(planned, toRow(planned));
     }),
     { numRuns: 300 },
   );

@@ -4,29 +4,30 @@ import { listSkippedNodes } from '../../../../src/features/classes/plan/base-pay
 import type { BaseOrder } from '../../../../src/features/placements/base-orders.ts';
 import type { ReplicationPolicyInput } from '../../../../src/features/placements/policy/policy.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { Plan, PlanInput, PlanRow } from '../../../../src/features/replication/plan/types.ts';
+import type { Plan } from '../../../../src/features/replication/plan/types.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { digestSettings } from '../../../../src/inventory/settings.ts';
+import type { TemplateRow } from '../../../../src/inventory/template-rows.ts';
 import { propertyRuns } from '../../../support/property-runs.ts';
 import { cluster, gibibyte, input, node, row, storage, template } from './support/observed.ts';
+import { vary, type CaseInput } from './support/plan-case.ts';
 import { planInput } from './support/plan-input.ts';
 
 const vmid = 41_000;
 const ofClass = { isReplica: true, isClassTemplate: true, classId: 7 };
 const base = template({ vmid, node: 'pve1', name: 'net' });
 
-function addBase(given: PlanInput, added: ObservedTemplate, order: Partial<BaseOrder> = {}): PlanInput {
-  const { observation, rows } = given;
-  return {
-    ...given,
+function addBase(before: CaseInput, added: ObservedTemplate, order: Partial<BaseOrder> = {}): CaseInput {
+  const { observation, rows = [] } = before.given;
+  return vary(before, {
     observation: { ...observation, templates: [...observation.templates, added] },
     rows: [...rows, row(vmid, { ...ofClass, name: added.name, replicate: true })],
     baseOrders: new Map([[7, { classId: 7, nodes: [], ...order }]]),
-  };
+  });
 }
 
 /** Plans with one copy on pve2. If `change` has an integrity, the copy has other settings than the base. */
-function planWithCopy(change: Partial<PlanRow>, observation: Partial<ClusterObservation> = {}): Plan {
+function planWithCopy(change: Partial<TemplateRow>, observation: Partial<ClusterObservation> = {}): Plan {
   const config = { scsi0: 'local:502/base-502-disk-0.raw,size=10G', ...(change.integrity && { cores: '9' }) };
   const copy = template({ vmid: 502, node: 'pve2', config });
   const stored = row(502, {
@@ -74,7 +75,7 @@ test("a copy does not take the name of an original's replicas", () => {
 });
 
 test('the base of a deleted class is not copied', () => {
-  expect(planReplication({ ...addBase(input(cluster()), base), baseOrders: new Map() }).steps).toEqual([]);
+  expect(planReplication(vary(addBase(input(cluster()), base), { baseOrders: new Map() })).steps).toEqual([]);
 });
 
 const twoStorages = [storage('pve1/local'), storage('pve2/local')];

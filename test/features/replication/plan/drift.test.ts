@@ -1,6 +1,5 @@
 import assert from 'node:assert';
 import { expect, test } from 'vitest';
-import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
 import { planReplicaUpdate } from '../../../../src/features/replication/plan/drift.ts';
 import { cluster, input, template } from './support/observed.ts';
 
@@ -12,13 +11,12 @@ test.each([
   const given = input(
     cluster(...[1, 2].map((n) => template({ vmid: 100 * n, node: `pve${n}`, config: { cores: String(n) } }))),
   );
-  const model = buildClusterModel(given);
-  const [source, replica] = model.sources;
+  const [source, replica] = given.originals;
   assert(source && replica);
   const update = planReplicaUpdate(
     { ...replica, integrity: ofReplica },
     { ...source, integrity: ofSource },
-    { input: given, model },
+    given,
   );
   expect(update?.step.recipe.keys).toEqual(keys);
 });

@@ -5,16 +5,17 @@ import {
   findTemplateExclusion,
 } from '../../../../src/features/placements/policy/selection.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import type { PlanInput, PlannedStep } from '../../../../src/features/replication/plan/types.ts';
+import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
 import { isThinStorage } from '../../../../src/guests/preconditions/storage.ts';
 import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import { failedAttempt } from '../../../support/failed-attempt.ts';
 import { nextValue } from '../../../support/next-value.ts';
 import { propertyRuns } from '../../../support/property-runs.ts';
 import { applyPlan } from './support/apply-plan.ts';
+import { vary, type CaseInput } from './support/plan-case.ts';
 import { names, planInput } from './support/plan-input.ts';
 
-async function check(test: (planned: PlanInput) => void): Promise<void> {
+async function check(test: (planned: CaseInput) => void): Promise<void> {
   await fc.assert(fc.property(planInput, test), { numRuns: propertyRuns(400) });
 }
 
@@ -29,7 +30,7 @@ describe('planReplication', () => {
         ...planned.observation.templates
           .filter(({ details }) => details?.marker?.kind === 'replica')
           .map(({ vmid }) => vmid),
-        ...planned.rows.map(({ vmid }) => vmid),
+        ...(planned.given.rows ?? []).map(({ vmid }) => vmid),
       ]);
       for (const { sourceVmid } of planReplication(planned).steps) expect(replicas).not.toContain(sourceVmid);
     });
@@ -213,7 +214,7 @@ describe('planReplication', () => {
 
   it('does not depend on the order of its input', async () => {
     const shuffled = planInput.chain((planned) => {
-      const { observation, rows, running } = planned;
+      const { observation, rows = [], running = [] } = planned.given;
       const shuffle = <Value>(values: readonly Value[]) =>
         fc.shuffledSubarray([...values], { minLength: values.length, maxLength: values.length });
       return fc
@@ -226,12 +227,11 @@ describe('planReplication', () => {
         )
         .map(([nodes, storages, templates, otherRows, otherRunning]) => [
           planned,
-          {
-            ...planned,
+          vary(planned, {
             observation: { ...observation, nodes, storages, templates },
             rows: otherRows,
             running: otherRunning,
-          },
+          }),
         ]);
     });
     await fc.assert(
@@ -248,11 +248,11 @@ describe('planReplication', () => {
       let observation = planned.observation;
       // A replica can enable a route that the original lacks, so allow one run per node.
       for (let pass = 0; pass < names.length; pass += 1) {
-        const plan = planReplication({ ...planned, observation });
+        const plan = planReplication(vary(planned, { observation }));
         created.push(...plan.steps.map(pairOf));
         observation = applyPlan(observation, plan);
       }
-      const last = planReplication({ ...planned, observation });
+      const last = planReplication(vary(planned, { observation }));
       expect([last.steps, last.removals]).toEqual([[], []]);
       expect(new Set(created).size).toBe(created.length);
     });
@@ -260,10 +260,10 @@ describe('planReplication', () => {
 
   it('creates no duplicates after the database is lost', async () => {
     await check((planned) => {
-      const marked = { ...planned, rows: [], running: [] };
+      const marked = vary(planned, { rows: [], running: [] });
       const before = planReplication(marked).steps.map(pairOf);
       const settled = applyPlan(planned.observation, planReplication(marked));
-      const after = planReplication({ ...marked, observation: settled }).steps.map(pairOf);
+      const after = planReplication(vary(marked, { observation: settled })).steps.map(pairOf);
       expect(after.filter((pair) => before.includes(pair))).toEqual([]);
     });
   });

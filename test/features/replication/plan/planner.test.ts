@@ -119,7 +119,7 @@ describe('planReplication', () => {
   });
 
   it('planReplication skips a copy that is already in progress', () => {
-    const running = [{ kind: 'REPLICA' as const, sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
+    const running = [{ sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
     const planned = input(cluster(template({ vmid: 100, node: 'pve1' })), { running });
     expect(placements(planned)[1]).toBe('100@pve2 IN_PROGRESS');
     expect(planReplication(planned).placements[1]?.vmid).toBe(300);
@@ -349,7 +349,7 @@ describe('planReplication for a rebuilt original', () => {
     const plan = planReplication(input(cluster(source, old, current, created)));
     expect(plan.steps).toEqual([]);
     expect(plan.removals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
-    const running = [{ kind: 'REPLICA' as const, sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
+    const running = [{ sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
     expect(planReplication(input(cluster(source, old, current, created), { running })).removals).toEqual([]);
   });
 

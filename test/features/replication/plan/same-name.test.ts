@@ -1,8 +1,10 @@
 /** Tests templates with the same name that were created manually on several nodes. */
 import { describe, expect, it } from 'vitest';
+import { toBlockerRow } from '../../../../src/features/placements/blockers.ts';
 import type { ReplicationPolicyInput } from '../../../../src/features/placements/policy/policy.ts';
-import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
-import { listExcludedReplicas } from '../../../../src/features/replication/plan/placement-rules.ts';
+import { reevaluate } from '../../../../src/features/replication/plan/evaluated-scan.ts';
+import { listExcludedReplicas } from '../../../../src/features/replication/plan/excluded-replicas.ts';
+import { listPlanBlockers } from '../../../../src/features/replication/plan/findings.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { cluster, input, node, row, storage, template } from './support/observed.ts';
 
@@ -79,7 +81,8 @@ describe('originals with the same name', () => {
       }),
     ];
     const { steps, placements } = plan({ sameName: 'merge' }, other);
-    expect(steps).toHaveLength(6);
+    // Of the two VMs, the one that the name means is copied.
+    expect(steps).toEqual(['100→pve2', '100→pve3', '102→pve1', '102→pve3']);
     expect(placements.flatMap(({ warnings = [] }) => warnings)).toEqual([]);
   });
 
@@ -199,14 +202,19 @@ it.each(['ALL_NODES', 'ON_DEMAND'] as const)(
       copyOf(101, 202, 'pve1'),
       copyOf(101, 203, 'pve3'),
     ];
-    const rows = [row(100), row(101, { discoveredAt: new Date(1000), history: 'CONVERTED' })];
+    const merged = row(101, {
+      discoveredAt: new Date(1000),
+      history: 'CONVERTED',
+      sameBuildSince: new Date(0),
+    });
+    const rows = [row(100), merged];
     const given = input(cluster(...byHand, ...replicas), { rows, policy: { mode, orphans: 'remove' } });
     expect(planReplication(given)).toMatchObject({
       steps: [],
       removals: [{ vmid: 200 }],
       laterRemovals: [],
     });
-    expect(listExcludedReplicas({ input: given, model: buildClusterModel(given) })).toEqual([200, 202, 203]);
+    expect(listExcludedReplicas(given).map(({ vmid }) => vmid)).toEqual([200, 202, 203]);
   },
 );
 
@@ -218,4 +226,24 @@ it('a surplus replica stays until a scan has found the disks of its original', (
     removals: [],
     deferredRemovals: [{ vmid: 200, reason: { code: 'SUCCESSOR_NOT_READY' } }],
   });
+});
+
+it('a node gets another merged original if the copy of the first is blocked, and status then names the same one', () => {
+  const locked = template({ vmid: 100, node: 'pve1', name: 'debian', more: { lock: 'backup' } });
+  const given = input(cluster(locked, ...byHand.slice(1)));
+  const planned = planReplication(given);
+  expect(planned.steps).toMatchObject([{ sourceVmid: 101, targetNode: 'pve3' }]);
+
+  const blockers = listPlanBlockers(planned).map((blocker) =>
+    toBlockerRow(blocker, given.originals[0], given.policy),
+  );
+  const needs = reevaluate(given, { blockers }).originals.map(({ placements }) => placements[2]?.status);
+  expect(needs).toEqual(['EXCLUDED', 'MISSING']);
+});
+
+it('if the copies of all merged originals are blocked, the plan reports the first', () => {
+  const locked = byHand.map((original) => ({ ...original, lock: 'backup' }));
+  const { placements } = planReplication(input(cluster(...locked)));
+  const statuses = placements.filter(({ node }) => node === 'pve3').map(({ status }) => status);
+  expect(statuses).toEqual(['BLOCKED', 'EXCLUDED']);
 });

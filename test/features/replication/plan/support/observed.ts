@@ -1,12 +1,3 @@
-import {
-  replicationPolicySchema,
-  type ReplicationPolicyInput,
-} from '../../../../../src/features/placements/policy/policy.ts';
-import {
-  withoutFamilies,
-  type PlanInput,
-  type PlanRow,
-} from '../../../../../src/features/replication/plan/types.ts';
 import type { Marker } from '../../../../../src/inventory/lineage/marker.ts';
 import type {
   ClusterObservation,
@@ -16,7 +7,10 @@ import type {
   TemplateDetails,
 } from '../../../../../src/inventory/observation.ts';
 import { toTemplateDetails } from '../../../../../src/inventory/scan/guests.ts';
+import type { TemplateRow } from '../../../../../src/inventory/template-rows.ts';
 import { parseDisks } from '../../../../../src/proxmox/guests/disks.ts';
+import { templateRow } from '../../../../inventory/support/template-row.ts';
+import { toPlanInput, type CaseInput, type PlanCase } from './plan-case.ts';
 
 export const gibibyte = 2 ** 30;
 
@@ -110,32 +104,10 @@ export function observe(parts: Partial<ClusterObservation>): ClusterObservation 
   return { clusterId: 'lab', at: 0, reachable: true, quorate: true, complete: true, ...lists, ...parts };
 }
 
-export function input(
-  observation: ClusterObservation,
-  {
-    policy = {},
-    ...overrides
-  }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
-): PlanInput {
-  return {
-    ...withoutFamilies,
-    observation,
-    rows: [],
-    running: [],
-    ...overrides,
-    policy: replicationPolicySchema.parse(policy),
-  };
+export function input(observation: ClusterObservation, more: Omit<PlanCase, 'observation'> = {}): CaseInput {
+  return toPlanInput({ observation, ...more });
 }
 
-export function row(vmid: number, overrides: Partial<PlanRow> = {}): PlanRow {
-  const times = { createdAt: new Date(0), copiedAt: null, reopenedAt: null, builtAt: null };
-  const nothing = { sourceVmid: null, classId: null, sourceGeneration: null, ...times };
-  const plain = {
-    name: `t${vmid}`,
-    node: 'pve1',
-    state: 'PRESENT',
-    isReplica: false,
-    isClassTemplate: false,
-  } as const;
-  return { vmid, ...plain, ...nothing, ...overrides };
+export function row(vmid: number, overrides: Partial<TemplateRow> = {}): TemplateRow {
+  return templateRow({ id: vmid, vmid, name: `t${vmid}`, ...overrides });
 }

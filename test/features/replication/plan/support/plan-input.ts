@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
-import { replicationPolicySchema } from '../../../../../src/features/placements/policy/policy.ts';
-import { withoutFamilies, type PlanInput } from '../../../../../src/features/replication/plan/types.ts';
+import type { ReplicationPolicyInput } from '../../../../../src/features/placements/policy/policy.ts';
 import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';
+import { toPlanInput, type CaseInput } from './plan-case.ts';
 
 /** Node names of every generated cluster. */
 export const names = ['pve1', 'pve2', 'pve3', 'pve4'];
@@ -175,28 +175,39 @@ const copy = fc.record({
   ),
 });
 
-const policy = fc
-  .record({
-    mode: fc.constantFrom(
-      'ALL_NODES' as const,
-      'ALL_NODES' as const,
-      'SELECTED' as const,
-      'ON_DEMAND' as const,
-    ),
-    templates: fc.constantFrom({}, { include: { tags: ['gold'] } }, { exclude: { vmids: [100, 102] } }),
-    nodes: fc.constantFrom({}, { exclude: ['pve3'] }, { include: ['pve1', 'pve2'] }),
-    storage: fc.constantFrom({}, {}, { '*': 'san' }, { pve2: 'thin', '*': 'local' }),
-    sharedStorage: fc.constantFrom('replicate' as const, 'skip' as const),
-    fullCloneOnly: fc.constantFrom('replicate' as const, 'skip' as const),
-    outdated: fc.constantFrom('replace' as const, 'keep' as const),
-    orphans: fc.constantFrom('remove' as const, 'keep' as const),
-    overcommit: fc.constantFrom(undefined, undefined, 1, 3),
-    sameName: fc.constantFrom('separate' as const, 'merge' as const),
-  })
-  .map((item) => replicationPolicySchema.parse(item));
+const policy: fc.Arbitrary<ReplicationPolicyInput> = fc.record({
+  mode: fc.constantFrom(
+    'ALL_NODES' as const,
+    'ALL_NODES' as const,
+    'SELECTED' as const,
+    'ON_DEMAND' as const,
+  ),
+  templates: fc.constantFrom<ReplicationPolicyInput['templates']>(
+    {},
+    { include: { tags: ['gold'] } },
+    { exclude: { vmids: [100, 102] } },
+  ),
+  nodes: fc.constantFrom<ReplicationPolicyInput['nodes']>(
+    {},
+    { exclude: ['pve3'] },
+    { include: ['pve1', 'pve2'] },
+  ),
+  storage: fc.constantFrom<ReplicationPolicyInput['storage']>(
+    {},
+    {},
+    { '*': 'san' },
+    { pve2: 'thin', '*': 'local' },
+  ),
+  sharedStorage: fc.constantFrom('replicate' as const, 'skip' as const),
+  fullCloneOnly: fc.constantFrom('replicate' as const, 'skip' as const),
+  outdated: fc.constantFrom('replace' as const, 'keep' as const),
+  orphans: fc.constantFrom('remove' as const, 'keep' as const),
+  overcommit: fc.constantFrom(undefined, undefined, 1, 3),
+  sameName: fc.constantFrom('separate' as const, 'merge' as const),
+});
 
 /** Generates arbitrary nodes, storages, originals, copies, policies and requests. */
-export const planInput: fc.Arbitrary<PlanInput> = fc
+export const planInput: fc.Arbitrary<CaseInput> = fc
   .record({
     nodes,
     storages,
@@ -226,18 +237,16 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
       ),
       gone: [99_999],
     });
-    return {
-      ...withoutFamilies,
+    return toPlanInput({
       ...rest,
       observation,
       rows: created.flatMap((item) => item.row ?? []),
       running: running.map(([of, targetNode]) => ({
-        kind: 'REPLICA',
         sourceVmid: 100 + of,
         targetNode,
         vmid: null,
       })),
-    };
+    });
   });
 
 function hideOffline(item: ObservedTemplate, all: ClusterObservation['nodes']): ObservedTemplate {

@@ -2,10 +2,10 @@
  * Converts the results of a plan to blockers that can be stored, so that the status can report them without
  * querying Proxmox.
  */
-import type { ProblemCode } from '../../domain/problem-codes.ts';
-import type { Reason } from '../../domain/reason.ts';
-import { isDerivable, type FoundBlocker } from '../placements/index.ts';
-import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
+import type { ProblemCode } from '../../../domain/problem-codes.ts';
+import type { Reason } from '../../../domain/reason.ts';
+import { isDerivable, type FoundBlocker } from '../../placements/index.ts';
+import type { Plan, PlannedRemoval } from './types.ts';
 
 /**
  * The codes of the warnings that need not be stored, because a template's integrity, the readiness monitor or
@@ -25,20 +25,23 @@ export function listWarningsToStore(warnings: readonly Reason[]): Reason[] {
 }
 
 /** Lists the blocked copies of a plan, and the warnings about its planned copies. */
-export function listPlanBlockers({ placements }: Plan): FoundBlocker[] {
-  return placements.flatMap(({ sourceVmid: vmid, node, status, reason, warnings = [] }): FoundBlocker[] => {
-    if (reason === undefined)
-      return listWarningsToStore(warnings).map((warning) => ({
-        ...warning,
-        subject: 'plan',
-        kind: 'DEGRADED',
-        vmid,
-        node,
-      }));
-    if (status === 'EXCLUDED' || reason.code === 'NOT_REQUESTED' || isDerivable(reason)) return [];
-    const kind = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
-    return [{ ...reason, subject: 'replicas', kind, vmid, node }];
-  });
+export function listPlanBlockers({ placements, passedOver }: Plan): FoundBlocker[] {
+  const own = placements.flatMap(
+    ({ sourceVmid: vmid, node, status, reason, warnings = [] }): FoundBlocker[] => {
+      if (reason === undefined)
+        return listWarningsToStore(warnings).map((warning) => ({
+          ...warning,
+          subject: 'plan',
+          kind: 'DEGRADED',
+          vmid,
+          node,
+        }));
+      if (status === 'EXCLUDED' || reason.code === 'NOT_REQUESTED' || isDerivable(reason)) return [];
+      const kind = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
+      return [{ ...reason, subject: 'replicas', kind, vmid, node }];
+    },
+  );
+  return [...passedOver, ...own];
 }
 
 /**
@@ -61,9 +64,4 @@ export function toRemovalBlocker({
 }: PlannedRemoval & { reason: Reason }): FoundBlocker {
   const message = `${name} (${vmid}) on ${node} has not been removed yet: ${reason.message}`;
   return { ...reason, subject: 'plan', kind: 'BLOCKED', message, vmid, node };
-}
-
-/** Returns whether a request plans the whole cluster, so that its blockers supersede all earlier ones. */
-export function coversCluster({ vmids, nodes, places }: PlanRequest = {}): boolean {
-  return (vmids ?? nodes ?? places) === undefined;
 }

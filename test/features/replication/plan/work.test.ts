@@ -1,26 +1,9 @@
 /** Tests the rules that exclude or block a placement. */
 import { describe, expect, it } from 'vitest';
-import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { input, node, observe, row, storage, template, type TemplateInput } from './support/observed.ts';
 
 const failure = { code: 'UNREACHABLE', message: 'no response' } as const;
-
-it.each([
-  [undefined, true],
-  [{}, true],
-  [{ vmids: [100] }, true],
-  [{ vmids: [101] }, false],
-  [{ nodes: ['pve1'] }, true],
-  [{ nodes: ['pve2'] }, false],
-  [{ vmids: [101], nodes: ['pve1'] }, false],
-  [{ vmids: [100], nodes: ['pve2'] }, false],
-])(
-  'isRequested checks whether the request %j includes template 100 on node pve1 (expected: %s)',
-  (request, covered) => {
-    expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
-  },
-);
 
 /** Returns the reason code for placing a template from pve1 on pve2. */
 function place(source: Partial<TemplateInput>, policy = {}) {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import type { ProblemCode } from '../../../src/domain/problem-codes.ts';
-import { listPlanBlockers } from '../../../src/features/replication/findings.ts';
-import { planReplication } from '../../../src/features/replication/plan/planner.ts';
-import type { PlannedPlacement } from '../../../src/features/replication/plan/types.ts';
-import { cluster, input, template } from './plan/support/observed.ts';
+import type { ProblemCode } from '../../../../src/domain/problem-codes.ts';
+import { listPlanBlockers } from '../../../../src/features/replication/plan/findings.ts';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import type { PlannedPlacement } from '../../../../src/features/replication/plan/types.ts';
+import { cluster, input, template } from './support/observed.ts';
 
 const plan = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' }))));
 
