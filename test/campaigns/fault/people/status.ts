@@ -30,7 +30,6 @@ import { findGuest, hasAddress, listVmids, type HealthView, type Lookup, type Pr
 import {
   describeSettings,
   describeGuest,
-  intendedRules,
   labLocations,
   locations,
   type Guest,
@@ -242,7 +241,7 @@ async function listIntents(session: Session): Promise<BuildIntent[]> {
       isRequired({ model, guests }, [build.image], location) &&
       (hasOriginal || hasCopy({ model, guests }, build, location));
     for (const clusterId of ['lab', 'edge'])
-      intend({ clusterId, name: intendedRules.family, selector: channel, build, settings }, isNeeded);
+      intend({ clusterId, name: session.hub.rules.family, selector: channel, build, settings }, isNeeded);
   }
   for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
     intend(
