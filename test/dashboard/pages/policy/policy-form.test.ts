@@ -58,7 +58,7 @@ const defaults: Policy = {
   overcommit: null,
 };
 
-function withoutOrigin({ source: _source, storedAt: _storedAt, ...rest }: Policy) {
+function withoutOrigin({ source: _source, storedAt: _storedAt, digest: _digest, ...rest }: Policy) {
   const { scalesWithNodes, perCluster, ...limits } = rest.limits;
   return { ...rest, limits: { ...limits, perCluster: scalesWithNodes ? undefined : perCluster } };
 }
