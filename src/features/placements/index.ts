@@ -65,6 +65,7 @@ export {
   readClusterEvaluation,
   readClusterState,
   readEvaluation,
+  type EvaluationContext,
 } from './current.ts';
 export {
   formatWorkKey,

@@ -8,7 +8,7 @@ import { nameRefusal } from '../../domain/state-names.ts';
 import { whereRole } from '../../domain/template-role.ts';
 import { createLockRemedy, type LeftoverGuestRow } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { parseFamilyWarnings, readGracePeriodEnds } from '../families/index.ts';
+import { parseFamilyWarnings } from '../families/index.ts';
 import { findNodeExclusion, readEvaluation, type ClusterEvaluation } from '../placements/index.ts';
 import { readPendingApprovals } from './approvals.ts';
 import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
@@ -17,8 +17,9 @@ import { addCause, refusedTagFix, requireFix, suggestFix } from './explanations.
 import { readFirstScans } from './hub.ts';
 import { describeInUse } from './in-use.ts';
 import { describeOfflineNode } from './offline-nodes.ts';
+import { readPendingRemovals } from './pending-removals.ts';
 import { listCopyProblems } from './placements.ts';
-import { addSentence, advise, formatGuest, shortenName, type ProblemSource, type Topic } from './problem.ts';
+import { addSentence, advise, shortenName, type ProblemSource, type Topic } from './problem.ts';
 import { quoteProxmox } from './proxmox-errors.ts';
 import { readRecoveryLeftovers } from './recoveries.ts';
 import { explainScanFailure } from './scan-failures.ts';
@@ -165,48 +166,6 @@ const readFamilyProblems: ProblemSource = async ({ prisma, scope }) => {
       ),
     ),
   );
-};
-
-/** Reasons for deferring a removal that are part of routine retention. A missing successor has its own problem. */
-const routineBlockers: ReadonlySet<ProblemCode> = new Set([
-  'IN_GRACE_PERIOD',
-  'BEING_COPIED',
-  'SUCCESSOR_NOT_READY',
-]);
-
-/** Reports the automatic removals that the last plan deferred. */
-const readPendingRemovals: ProblemSource = async (store, clusterIds) => {
-  const removals = await store.prisma.pendingRemoval.findMany({
-    where: { clusterId: { in: clusterIds }, needsApproval: false },
-  });
-  const graceEnds = new Map<string, Map<number, Date | null>>();
-  for (const { clusterId, reasonCode } of removals)
-    if (isCode(reasonCode, 'IN_GRACE_PERIOD') && !graceEnds.has(clusterId))
-      graceEnds.set(clusterId, await readGracePeriodEnds((store.unscoped ?? store).prisma, clusterId));
-  return removals.flatMap(({ reasonCode, reason, ...guest }) => {
-    if (reasonCode === null) return [];
-    const code = parseProblemCode(reasonCode);
-    // This is a part of every rebuild. If the kept copy's node is off, that has its own problem.
-    if (code === 'PREVIOUS_IMAGE_PENDING') return [];
-    if (isInUse(code)) return describeInUse(guest);
-    const statement = `${formatGuest(guest)} has not been removed yet`;
-    const message = `${statement}: ${reason ?? code}`;
-    const end = code === 'IN_GRACE_PERIOD' && graceEnds.get(guest.clusterId)?.get(guest.vmid);
-    // A copy may stay longer, as the previous image.
-    const fate = guest.cause === 'RETIRED_ORIGINAL' ? 'will be deleted on' : 'is kept at least until';
-    const summary = end
-      ? `${formatGuest(guest)} ${fate} ${end.toISOString().slice(0, 10)}, when its grace period ends`
-      : addCause(statement, { code });
-    const common = { code, subject: 'removals', summary, message };
-    return routineBlockers.has(code)
-      ? createProblem(guest, { ...common, kind: 'PENDING', title: 'Removal pending' })
-      : createProblem(guest, {
-          ...common,
-          kind: 'BLOCKED',
-          ...identifyCause(code, guest, 'Removal blocked'),
-          remedies: [suggestFix({ code }, guest.clusterId)],
-        });
-  });
 };
 
 /**

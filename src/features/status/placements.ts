@@ -4,9 +4,7 @@ import type { Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
 import { cliStep, createRemedy } from '../../domain/remedy.ts';
 import { actsAsOriginal } from '../../domain/template-role.ts';
-import { getBuildKey } from '../../inventory/revocations.ts';
 import {
-  type Blocker,
   findFailure,
   findPlacementBlocker,
   isSourceDelay,
@@ -144,8 +142,7 @@ const troubledStatuses = ['FAILED', 'BLOCKED', 'OUTDATED'] as const;
 const policyAdvice = `Correct the name in the clusters file. ${reloadHint} If this command shows a saved policy, edit that in the dashboard instead`;
 
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
-function listPlanProblems(cluster: ClusterEvaluation): Problem[] {
-  const { id, blockers, policyWarnings } = cluster;
+function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {
   return [
     ...policyWarnings.map((message) => ({
       ...describeBlocker(id, { kind: 'DEGRADED', code: 'POLICY_WARNING', message }),
@@ -155,23 +152,10 @@ function listPlanProblems(cluster: ClusterEvaluation): Problem[] {
     })),
     ...blockers
       .filter(({ subject }) => subject === 'plan')
-      .map((blocker): Problem => {
-        if (isInUse(blocker.code)) return describeInUse({ ...blocker, clusterId: id });
-        const problem = describeBlocker(id, blocker);
-        return awaitsPromotion(blocker, cluster) ? { ...problem, severity: 'INFO' } : problem;
-      }),
+      .map((blocker) =>
+        isInUse(blocker.code) ? describeInUse({ ...blocker, clusterId: id }) : describeBlocker(id, blocker),
+      ),
   ];
-}
-
-/** A replaced holder keeps its alias while its channel is unconfirmed. That has a warning of its own, with the remedy. */
-function awaitsPromotion(
-  { code, templateId }: Blocker,
-  { replaced, unconfirmed }: ClusterEvaluation,
-): boolean {
-  const holder = code === 'STILL_WANTED' ? replaced.find(({ id }) => id === templateId) : undefined;
-  return unconfirmed.some(
-    ({ claims }) => holder && claims.some(({ build }) => build === getBuildKey(holder)),
-  );
 }
 
 export const placementTopic: Topic = {

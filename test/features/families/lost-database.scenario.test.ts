@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { familyOf, openScenario } from '../../support/environment/scenario.ts';
 
-const problemsSchema = z.array(z.object({ code: z.string(), commands: z.array(z.string()) }));
+const problemsSchema = z.array(
+  z.object({ code: z.string(), severity: z.string(), commands: z.array(z.string()) }),
+);
 
 /** Opens a cluster with versions 1.0.0 (9000) and 1.1.0 (9001), and an alias for one channel. */
 async function open(channel: string, rules: object = {}) {
@@ -81,4 +83,23 @@ test('latest resumes at the version that holds its alias, although an older one 
   expect(await scenario.resolve('debian', 'pve1')).toBe(9002);
   expect(scenario.listNames()).toEqual(before);
   expect(await scenario.listRemedies()).toEqual([]);
+});
+
+test('a replaced holder of an unconfirmed alias adds no warning, and is removed after the promotion', async () => {
+  const scenario = await open('stable');
+  await scenario.promote('1.0.0');
+  const holders = scenario.listHolders();
+  await scenario.admin('POST', '/nodes/pve1/qemu/9000/firewall/rules', { type: 'in', action: 'ACCEPT' });
+  scenario.loseDatabase();
+  await scenario.run();
+  await scenario.run();
+  const problems = problemsSchema.parse(JSON.parse((await scenario.hub('status', '--json')).stdout));
+  const kept = problems.filter(({ code }) => code === 'STILL_WANTED');
+  expect(kept.map(({ severity }) => severity)).toEqual(holders.map(() => 'INFO'));
+
+  await scenario.succeed('family', 'promote', 'debian', '1.0.0', 'stable', '--force');
+  await scenario.run();
+  await scenario.run();
+  expect(scenario.listHolders()).toHaveLength(holders.length);
+  expect(scenario.listHolders().filter((vmid) => holders.includes(vmid))).toEqual([]);
 });
