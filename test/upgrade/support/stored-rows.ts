@@ -63,6 +63,7 @@ const conversions: Record<string, readonly string[]> = {
     'replication_runs.trigger',
     'replication_steps.basis',
   ],
+  '20270108194304_inheritance': ['templates.password_changed_at', 'templates.visible_digest'],
 };
 
 export async function readRows(provider: Provider, url: string): Promise<Tables> {
