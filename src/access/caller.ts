@@ -27,7 +27,7 @@ export const localAdmin: Caller = { name: 'anonymous', role: 'ADMIN', clusters: 
 /** The identity of a local client whose user is not known, while authentication is off. */
 export const localViewer: Caller = { ...localAdmin, role: 'VIEWER' };
 
-/** The command that turns authentication on. Whoever is refused for lack of a token is told about it. */
+/** The command that turns authentication on. The error for a missing token names it. */
 export const createTokenCommand = 'template-hub token create <name> --role admin';
 
 /** The identity used by the server itself and by CLI commands that open the database directly. */

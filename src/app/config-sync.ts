@@ -30,7 +30,7 @@ export async function recordConfigured(
   await recordConfiguredFamilies({ store, clock }, { families, others: others.families });
 }
 
-/** Saves how often this server scans, so that commands can tell when it has stopped. */
+/** Saves how often this server scans, so that commands can detect when it has stopped. */
 export async function recordScanInterval(
   { store, clock }: Dependencies,
   { clusters, offline, scanInterval }: Config,

@@ -48,7 +48,7 @@ export function formatClassImage(image: ClassImage | undefined): string | null {
   return image ? JSON.stringify(image) : null;
 }
 
-/** Returns a text that two images share only if they are the same. */
+/** Returns a string that two images share only if they are the same. */
 export function getImageKey(image: ClassImage): string {
   if (image.kind === 'ORIGINAL') return `original ${image.generation} ${image.reopenedAt}`;
   if (image.kind === 'PUBLICATION') return image.generation;

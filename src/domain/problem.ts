@@ -83,7 +83,7 @@ export interface Problem extends Reason {
 /**
  * Creates a problem at the cluster, nodes and VMID of `location`, which is usually a database row.
  *
- * @param details - `discriminator` tells apart the causes that share a cluster, subject and code, and defaults to
+ * @param details - `discriminator` distinguishes the causes that share a cluster, subject and code, and defaults to
  * the VMID. It must not change while the cause lasts. `message` defaults to the summary.
  */
 export function createProblem(
@@ -120,7 +120,7 @@ export function listAffectedVmids({ vmid, vmids = [] }: Pick<Problem, 'vmid' | '
   return [...new Set(vmid === null ? vmids : [vmid, ...vmids])];
 }
 
-/** Returns whether a problem is an error or a warning that nobody has acknowledged. */
+/** Returns whether a problem is an error or a warning that is not acknowledged. */
 export function needsAction({ severity, acknowledged }: Pick<Problem, 'severity' | 'acknowledged'>): boolean {
   return severity !== 'INFO' && !acknowledged;
 }

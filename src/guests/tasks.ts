@@ -320,7 +320,7 @@ export function getEarliestTaskTime({ startedAt }: Pick<StepRow, 'startedAt'>): 
 }
 
 /**
- * Returns whether any task has begun cloning the source since the step started. If so, a clone placeholder at
+ * Returns whether any task has started cloning the source since the step started. If so, a clone placeholder at
  * the step's VMID may belong to the step.
  */
 export async function hasCloneStarted({ client, signal }: StepContext, step: StepRow): Promise<boolean> {

@@ -115,7 +115,7 @@ export async function readAvailability(
 }
 
 /**
- * Returns a function that tells whether a template's build is revoked.
+ * Returns a function that determines whether a template's build is revoked.
  *
  * @param only - Limits the query to these templates.
  */

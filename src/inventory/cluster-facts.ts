@@ -216,7 +216,7 @@ async function canListBridge(client: ProxmoxClient, bridge: string, signal?: Abo
 
 /**
  * Lists a storage's snippets. Returns undefined without Datastore.Allocate, which the standard role lacks, because
- * Proxmox then answers with an empty list (`check_volume_access` in pve-storage).
+ * Proxmox then responds with an empty list (`check_volume_access` in pve-storage).
  */
 async function listFiles(
   client: ProxmoxClient,

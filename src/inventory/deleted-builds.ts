@@ -6,7 +6,7 @@ type Build = Pick<TemplateProfile, 'name' | 'pool' | 'discoveredAt'> &
 
 /**
  * Marks the last build of each name and pool if its original is gone, and moves it behind the other images. The state
- * of the copies cannot tell that, because a script that rebuilds a template also deletes the good original first.
+ * of the copies cannot determine that, because a script that rebuilds a template also deletes the good original first.
  * A build that a recovery followed keeps its mark, whatever is built later.
  *
  * @param images - The newest first.

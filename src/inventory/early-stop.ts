@@ -170,7 +170,7 @@ async function hasChangedRows(
 /**
  * Calls `proveObservation`, and reports whether it sent further requests to Proxmox. If it did, the result depends on
  * more than the observation, and must not be reused. A failed attempt to read the permissions is reported as `obstacle`
- * instead, because an account can lack that privilege for good.
+ * instead, because an account can lack that privilege permanently.
  */
 async function prove(context: ProofContext, scanned: ClusterObservation, readPermissions: PermissionReader) {
   let hasQueriedProxmox = false;

@@ -86,7 +86,7 @@ function isProvenBaseCopy(row: TemplateRow): boolean {
 }
 
 function hasSameImage(holder: TemplateRow, row: TemplateRow): boolean {
-  // A reopened original keeps its build ID, so only the state tells its new replicas from the earlier ones.
+  // A reopened original keeps its build ID, so only the state distinguishes its new replicas from the earlier ones.
   return (
     row.buildId !== null &&
     getImageKey(holder) === getImageKey(row) &&

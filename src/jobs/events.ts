@@ -17,7 +17,7 @@ export interface JobEventMap {
   step: [StepRow];
   template: [];
   scan: [ClusterScanned];
-  /** Emitted with a cluster's ID when the cluster has answered a poll for changes. */
+  /** Emitted with a cluster's ID when the cluster has responded to a poll for changes. */
   poll: [string];
   /** Emitted when any process may have paused or resumed a cluster or a link, or changed a stored policy. */
   settings: [];

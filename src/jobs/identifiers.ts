@@ -21,7 +21,7 @@ export function isOwnerDead(owner: string): boolean {
   return !isProcessAlive(id);
 }
 
-/** Identifies this process's PID namespace, to tell apart containers that share a hostname. */
+/** Identifies this process's PID namespace, to distinguish containers that share a hostname. */
 const pidNamespace = readPidNamespace();
 
 function readPidNamespace(): string {

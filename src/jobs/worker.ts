@@ -161,7 +161,7 @@ async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void>
     try {
       const [waiting, versions] = [await findWaiting(engine), await readSettingsVersions(engine)];
       const changed = [...clusters.keys()].filter((id) => previous && previous.get(id) !== versions.get(id));
-      // The first poll cannot tell whether a setting has changed since the start.
+      // The first poll cannot determine whether a setting has changed since the start.
       if (!previous || changed.length > 0) engine.events.emit('settings');
       previous = versions;
       for (const id of new Set([...waiting, ...changed])) clusters.get(id)?.wakeSignal.notify();

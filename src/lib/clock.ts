@@ -43,7 +43,7 @@ export function isInFuture(time: number, now: number): boolean {
   return time > now + maxClockSkewMs;
 }
 
-/** Returns whether a wait of at most `maxWaitMs` still lasts. One that would have begun in the future is over. */
+/** Returns whether a wait of at most `maxWaitMs` still lasts. One that would have started in the future is over. */
 export function isWaitingUntil(end: Date | null | undefined, now: number, maxWaitMs: number): boolean {
   const time = end?.getTime() ?? now;
   return time > now && !isInFuture(time - maxWaitMs, now);

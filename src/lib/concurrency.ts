@@ -115,7 +115,7 @@ export async function withDeadline<Result>(
 
 /**
  * Iterates over `items`, and lets the event loop handle requests, timers and signals between two of them. Awaiting a
- * query is not enough for that, because SQLite answers synchronously.
+ * query is not enough for that, because SQLite returns synchronously.
  */
 export async function* inTurns<Item>(items: readonly Item[]): AsyncGenerator<Item> {
   for (const [index, item] of items.entries()) {

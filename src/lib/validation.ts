@@ -46,7 +46,7 @@ export function parseInput<Schema extends z.ZodType>(
 }
 
 /**
- * Limits the length of a text. Put it before every pattern and refinement: unlike zod's `max`, it stops the later checks,
+ * Limits the length of a string. Put it before every pattern and refinement: unlike zod's `max`, it stops the later checks,
  * so they never run on an overlong text.
  */
 export function maxLength(characters: number) {

@@ -82,7 +82,7 @@ function tooManyNodes(): YamlLimitError {
 
 const layoutTokens = new Set<CST.TokenType | null>(['space', 'newline', 'comment', 'scalar']);
 
-/** Refuses a text that is certain to have too many nodes, before the parser builds them. */
+/** Rejects a document that is certain to have too many nodes, before the parser builds them. */
 function checkTokens(text: string): void {
   let count = 0;
   for (const token of new Lexer().lex(text)) {

@@ -116,7 +116,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   }),
   /**
    * Blocks traffic between this cluster and the cluster `other`, or all other clusters by default. With `drops`, packets
-   * get no answer, as behind a firewall, and `remote_migrate` responds with HTTP 596 after 30 s and starts no task.
+   * get no response, as behind a firewall, and `remote_migrate` responds with HTTP 596 after 30 s and starts no task.
    */
   z.object({
     kind: z.literal('clusters-apart'),

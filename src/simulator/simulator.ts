@@ -42,7 +42,7 @@ export interface SimulatorOptions {
   readonly random: Random;
   /** Called for each request that produced a response. */
   readonly onRequest?: (request: SimulatorRequest, response: SimulatorResponse) => void;
-  /** Answers the downloads of nodes. By default, loopback URLs are fetched and all other hosts are unknown. */
+  /** Serves the downloads of nodes. By default, loopback URLs are fetched and all other hosts are unknown. */
   readonly download?: Download;
 }
 

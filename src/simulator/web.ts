@@ -25,7 +25,7 @@ export interface WebResponse {
 }
 
 /**
- * Answers a node's request. A rejection simulates an unknown host, unless the error's `code` is
+ * Serves a node's request. A rejection simulates an unknown host, unless the error's `code` is
  * `ECONNREFUSED` or names a certificate error.
  */
 export type Download = (url: string, request: WebRequest) => Promise<WebResponse>;

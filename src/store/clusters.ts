@@ -79,7 +79,7 @@ export async function markRemovedClusters({ cluster }: Pick<Database, 'cluster'>
 /** Matches the templates that are not in a removed cluster, including those without a cluster. */
 export const whereListed = { cluster: { isNot: { removed: true } } } as const;
 
-/** Tells whether a template may answer a lookup. */
+/** Returns whether a template may answer a lookup. */
 export type ClusterPreference = (template: Pick<Template, 'clusterId'>) => boolean;
 
 /**

@@ -72,7 +72,7 @@ export function readMigrations(folder: string): Migration[] {
 }
 
 /**
- * Lists the migrations that a database goes through. One that has begun the migrations which a squash replaces goes
+ * Lists the migrations that a database goes through. One that has started the migrations which a squash replaces goes
  * through all of those instead of the squash, so its stored history is never rewritten.
  */
 function traceHistory(migrations: readonly Migration[], applied: ReadonlySet<string>): Migration[] {
@@ -133,7 +133,7 @@ export interface MigrationMismatch {
 export const selectAppliedMigrationsSql =
   'SELECT migration_name AS name, checksum FROM _prisma_migrations WHERE finished_at IS NOT NULL';
 
-/** Validates the rows of a migration's `noticesSql`, and returns their texts. */
+/** Validates the rows of a migration's `noticesSql`, and returns their messages. */
 export const noticesSchema = z.array(z.object({ notice: z.string() }).transform(({ notice }) => notice));
 
 /** Validates the rows returned by the `selectAppliedMigrationsSql` query. */

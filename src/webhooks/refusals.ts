@@ -24,7 +24,7 @@ export function describeRefusal(
   const summary = `The receiver returned HTTP ${status}`;
   if (status >= 300 && status < 400)
     return `${summary}. Redirects are not followed; change the webhook URL to the final URL.`;
-  // A server error is no answer to the message, and its body can expose the receiver's internals.
+  // A server error says nothing about the message, and its body can expose the receiver's internals.
   if (status >= 500) return `${summary}.`;
   const reason = shorten(hideSecrets(toSingleLine(readReason(body)), webhook));
   return reason === '' ? `${summary}.` : `${summary}: ${reason}`;

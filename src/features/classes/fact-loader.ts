@@ -64,7 +64,7 @@ export async function loadClassFacts(
     pendingRemovals.some((guest) => guest.vmid === vmid);
   const records = await readBaseRecords(prisma, [classRow.id]);
   const bases = describeBases(classRow, records, await readAvailability(prisma, clusterId));
-  // Read anew, because the scan may have noticed a lost base. The preview of a new class has no row.
+  // Read again, because the scan may have noticed a lost base. The preview of a new class has no row.
   const stored = await prisma.class.findUnique({ where: { id: classRow.id } });
   const facts: ClassFacts = {
     policy,

@@ -122,7 +122,7 @@ async function readAddress(
     if (deadline.aborted) return { noAddress: noAddress.noAnswer };
     if (!isProxmoxError(error)) throw error;
     if (error.code === 'FORBIDDEN') return { noAddress: noAddress.forbidden };
-    // Proxmox answers with 500 whether the agent is disabled or not running.
+    // Proxmox responds with 500 whether the agent is disabled or not running.
     return { noAddress: kind === 'qemu' && error.status === 500 ? noAddress.noAgent : noAddress.noAnswer };
   }
 }

@@ -157,7 +157,7 @@ function readStudents(
     }
     const proxmoxUser = login ? toProxmoxUser(login, options) : null;
     const entry = { assignedTo, proxmoxUser, otherLogins, key: assignedTo.toLowerCase() };
-    // Students of the same name can also be told apart by an ignored column, such as their email addresses.
+    // Students of the same name can also be distinguished by an ignored column, such as their email addresses.
     const others = entries.filter((other) =>
       login
         ? other.proxmoxUser === proxmoxUser

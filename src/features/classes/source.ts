@@ -143,7 +143,7 @@ export async function readSource(
   return { ...facts, reopenedAt, blocker, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
 }
 
-/** Returns the templates that can be cloned on their own node, and whose node answers, so that a plan can read them. */
+/** Returns the templates that can be cloned on their own node, and whose node responds, so that a plan can read them. */
 export function selectCloneable(rows: readonly PlacedRow[], availability: Availability): PlacedRow[] {
   return rows.filter(
     (row) =>

@@ -11,7 +11,7 @@ import { findReplacingVmid, listAccessDifferences } from './checks/access.ts';
 import { accessTitles } from './results.ts';
 import type { ScanFinding } from './scan-findings.ts';
 
-/** Creates a check that runs whenever a scan has read the permissions anew (see `addAccess`). Otherwise it returns undefined. */
+/** Creates a check that runs whenever a scan has read the permissions again (see `addAccess`). Otherwise it returns undefined. */
 export function createAccessCheck(
   loadFamilyLookup: (clusterId: string) => Promise<FamilyLookup>,
 ): (scan: RecordedScan, policy: ReplicationPolicy) => Promise<ScanFinding[] | undefined> {

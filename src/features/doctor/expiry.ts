@@ -30,7 +30,7 @@ export function createExpiryMonitor(
   };
 }
 
-/** Returns the earliest expiry time among the hosts that answer, including those that only serve as fallbacks. */
+/** Returns the earliest expiry time among the hosts that respond, including those that only serve as fallbacks. */
 async function readPinExpiry(cluster: ClusterConfig, { client, signal }: RecordedScan): Promise<Date | null> {
   if (cluster.tls.mode !== 'fingerprint') return null;
   const hosts = listEndpoints(cluster);

@@ -52,7 +52,7 @@ export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: 
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, [...clients.keys()]));
 }
 
-/** Makes the next plan of a link read both clusters anew. */
+/** Makes the next plan of a link read both clusters again. */
 export function expireLinkedClusters({ caches }: LinkContext, { from, to }: Link): void {
   for (const [id, cache] of caches) if (id === from || id === to) expireCache(cache);
 }

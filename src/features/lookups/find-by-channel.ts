@@ -38,7 +38,7 @@ export interface ChannelSource {
     request: ResolutionRequest,
     facts: ResolutionFacts,
   ): Promise<LookupSubject | undefined>;
-  /** Returns a function that tells which family a template of the cluster belongs to. */
+  /** Returns a function that determines which family a template of the cluster belongs to. */
   loadFamilyLookup(context: LookupContext, clusterId: string): Promise<FamilyLookup>;
   /** Returns sentences that say why the requested version is unavailable. */
   explainUnavailable(

@@ -35,7 +35,7 @@ const unavailableReasons: ReadonlySet<ResolutionReason | null> = new Set([
   'NOT_IN_CLUSTER',
 ]);
 
-/** The answer of both steps of a lookup. */
+/** The result of both steps of a lookup. */
 interface Attempt {
   readonly resolution: Resolution;
   /** Adds why the image is unavailable, or what the lookup waits for. This needs an evaluation, which is costly. */

@@ -142,7 +142,7 @@ async function reconcileCluster(options: ReconcileContext, cluster: ManagedClust
   const { store, clock, random, logger, jobs, signal, inSync } = options;
   const clusterId = cluster.evaluation.id;
   const find = (candidate: ManagedCluster) => findDrift(store.prisma, candidate, clock.now());
-  // SQLite answers synchronously, so the comparisons of all clusters would otherwise block every request.
+  // SQLite returns synchronously, so the comparisons of all clusters would otherwise block every request.
   const drift = await options.comparisons.run(() => yieldToEventLoop(cluster).then(find), signal);
   if (!hasWork(drift)) {
     if (!drift.isWaiting) inSync.add(cluster.evaluation);

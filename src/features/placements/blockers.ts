@@ -138,7 +138,7 @@ const checkedBeforeLock: readonly ProblemCode[] = [
 ];
 
 /**
- * Returns the blocker to store for some work. A plan looks no further than a lock, so it cannot tell whether what has
+ * Returns the blocker to store for some work. A plan looks no further than a lock, so it cannot determine whether what has
  * blocked the work so far, such as missing space or a stale lock, is gone. That blocker stays until the task has ended.
  */
 export function chooseBlocker(found: BlockerRow, known: readonly BlockerRow[]): BlockerRow {

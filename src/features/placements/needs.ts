@@ -1,6 +1,6 @@
 /**
  * The status of a placement in a plan, which says what the node needs. Unlike the status in `placement.ts`, it leaves out
- * what is in the way, because the plan finds that out anew.
+ * what is in the way, because the plan finds that out again.
  */
 import type { Reason } from '../../domain/reason.ts';
 import type { NodePlacement, PlacementStatus } from './placement.ts';

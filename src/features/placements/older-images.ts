@@ -1,5 +1,5 @@
 /**
- * Decides how long a node may go on using an older image under a name: only while the newer one is on its way. A lock on
+ * Decides how long a node may keep using an older image under a name: only while the newer one is on its way. A lock on
  * the original ends that wait, because nothing shows whether the backup that holds it will take minutes or days.
  * Everything here is pure.
  */

@@ -359,7 +359,7 @@ export function isWanted(missingReplica: MissingReplica, exclusion: Requirement[
   return exclusion === undefined || (needsUpdate(missingReplica) && permitsUpdate(exclusion));
 }
 
-/** Returns whether a replica is wanted, and is missing or outdated only because no run has begun to work on it. */
+/** Returns whether a replica is wanted, and is missing or outdated only because no run has started to work on it. */
 export function awaitsRun(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
   const { status, reasonCode } = missingReplica;
   const isLacking = status === 'MISSING' || status === 'OUTDATED';

@@ -11,7 +11,7 @@ import type { ReplicationRuntime, ScanOptions } from './runtime.ts';
 
 type Context = Pick<ReplicationRuntime, 'store' | 'clock'>;
 
-/** Evaluates a scan, recorded or not, and adds the steps and removals that are under way. */
+/** Evaluates a scan, recorded or not, and adds the steps and removals that are in progress. */
 export async function readPlanInput(
   options: ScanOptions,
   { observation, policy, isRecorded }: Omit<Scan, 'request'>,

@@ -17,7 +17,7 @@ export function createProblemService({ store, clock }: { store: Store; clock: Cl
     acknowledge: async (key, acknowledgedUntil) => {
       const problem = await requireProblem(store, clock, key);
       const state = { acknowledged: true, acknowledgedUntil };
-      // Whoever acknowledges a note in its waiting period has also answered the warning that it would become.
+      // Acknowledging a note in its waiting period also acknowledges the warning that it would become.
       const severity = problem.waiting ? 'WARNING' : problem.severity;
       const record = {
         ...createRecord({ ...problem, severity }, problem.since ?? new Date(clock.now())),

@@ -90,7 +90,7 @@ function describeKeptImage(
 
 /**
  * Chooses a replica in the lost original's own cluster, which links then follow too. In a link's target cluster, an
- * adopted copy would compete with the template that the link goes on delivering.
+ * adopted copy would compete with the template that the link keeps delivering.
  */
 function findAdoptableCopy(templates: readonly TemplateRow[]): TemplateRow | undefined {
   if (templates.some((row) => getTemplateRole(row) === 'original')) return undefined;

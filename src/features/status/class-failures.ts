@@ -95,7 +95,7 @@ function listCopyFailures(
   return isHealed ? [] : listFailures(run, open);
 }
 
-/** Groups the failures of a run by code, in step order. Each guest that a deletion leaves for good is listed alone. */
+/** Groups the failures of a run by code, in step order. Each guest that a deletion leaves permanently is listed alone. */
 function listFailures(run: ReplicationRun, steps: readonly FailedStep[]): ClassFailure[] {
   const isLeft = (code: string | null) => run.kind === 'CLASS_DELETE' && isCode(code, 'NOT_MANAGED');
   const getFix = (code: string) =>

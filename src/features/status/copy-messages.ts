@@ -128,7 +128,7 @@ function isPlanned({ status, missingReplica }: MissingCopy): boolean {
   return status === 'WAITING' && missingReplica.status === 'MISSING';
 }
 
-/** A run neither speeds up a copy that is under way, nor makes one that the policy or its version rules out. */
+/** A run neither speeds up a copy that is in progress, nor makes one that the policy or its version rules out. */
 function suggestRun(
   copy: MissingCopy,
   code: ProblemCode,

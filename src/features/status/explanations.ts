@@ -116,7 +116,7 @@ export function addCause(statement: string, reason: Coded): string {
   const [clause] = findExplanation(reason) ?? [];
   if (clause === undefined) return addSentence(statement, !proxmoxError && 'The details say why');
   const sentence = `${statement}, because ${clause}`;
-  // The name comes from an error message, which may go on after it.
+  // The name comes from an error message, which may continue after it.
   const privilege = cause?.type === 'privileges' && cause.missing[0]?.privilege.match(/^[\w.]+/)?.[0];
   if (privilege) return `${sentence} (${privilege})`;
   if (cause?.type !== 'storage' && cause?.type !== 'inactive-storage') return sentence;

@@ -59,7 +59,7 @@ export function isFirstScanUnderWay(
   );
 }
 
-/** Returns the IDs of the `unscanned` clusters whose first scan is under way. */
+/** Returns the IDs of the `unscanned` clusters whose first scan is in progress. */
 export async function readFirstScans(
   store: Store,
   unscanned: readonly Cluster[],

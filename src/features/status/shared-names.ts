@@ -185,7 +185,7 @@ function describePool({ pool }: RecordedNamesake): string {
   return pool === undefined ? 'in no pool' : `in pool ${pool}`;
 }
 
-/** Reports a copy made by hand whose node goes on using a replica, because the copy is not known to be newer. */
+/** Reports a copy made by hand whose node keeps using a replica, because the copy is not known to be newer. */
 function describePassedOver(
   original: EvaluatedOriginal,
   { originals, currentReplicas }: ClusterEvaluation,

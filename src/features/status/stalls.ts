@@ -22,7 +22,7 @@ export interface StallFacts {
   policy: Pick<ReplicationPolicy, 'quietHours' | 'timezone'> | undefined;
 }
 
-/** Waits that somebody has asked for, or that another run is responsible for. */
+/** Waits that a user has requested, or that another run is responsible for. */
 const excusedWaits: ReadonlySet<RunWait['reason']> = new Set(['PAUSED', 'QUIET_HOURS', 'OTHER_RUN']);
 
 /** Returns a warning if an unfinished run could have made progress for an hour, but has made none. */

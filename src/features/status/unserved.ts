@@ -2,7 +2,7 @@
  * The rule that keeps a green status true, whatever the cause: a required copy that is uncloneable or outdated is a
  * problem, unless work is due, another problem explains it, or someone chose that.
  *
- * These are choices: an excluded node or template, a copy that nobody has requested under `ON_DEMAND`, a retired or
+ * These are choices: an excluded node or template, a copy that no user has requested under `ON_DEMAND`, a retired or
  * revoked version, a pause, a schedule, and runs that only people start. `link-names.ts` applies the rule across links.
  */
 import { createProblem, type Problem } from '../../domain/problem.ts';
@@ -26,11 +26,11 @@ export interface ServiceFacts {
   readonly evaluation: Evaluation;
   /** The clusters to report on. */
   readonly clusterIds: readonly string[];
-  /** The clusters with a queued or running replication run. Their missing copies count as under way. */
+  /** The clusters with a queued or running replication run. Their missing copies count as in progress. */
   readonly replicating?: ReadonlySet<string>;
 }
 
-/** A required placement that cannot be cloned, although its node is available and no copy is under way. */
+/** A required placement that cannot be cloned, although its node is available and no copy is in progress. */
 interface Unserved {
   readonly placement: NodePlacement;
   /** The problems of the template, or of its copy, on that node. */

@@ -51,7 +51,7 @@ async function loadNameCheck(prisma: Database, clusterId: string) {
 }
 
 /**
- * Returns a function that tells whether an untrusted original has the name or family of a trusted template, or has
+ * Returns a function that determines whether an untrusted original has the name or family of a trusted template, or has
  * replaced one under its VMID. It is then either an impostor or a rebuild that nobody gets.
  */
 function createNameCheck(rows: readonly TemplateRow[], findFamily: FamilyLookup) {

@@ -38,7 +38,7 @@ export class Budget {
   spend(units: number): void {
     this.#spent += units;
     if (this.#spent <= this.#limit) return;
-    // graphql-js wraps an error without a path anew for every pending field.
+    // graphql-js wraps an error without a path again for every pending field.
     throw (this.#error ??= new GraphQLError(
       'The operation is too complex: it reads too much data. Request smaller pages, fewer fields or fewer nested lists. A mutation may have taken effect.',
       { path: [], extensions: { code: 'OPERATION_TOO_COMPLEX' } },

@@ -4,7 +4,7 @@ import { compareNames } from '../../domain/natural-order.ts';
 import { parseJson } from '../../lib/json.ts';
 import { invalidCursor } from './cursors.ts';
 
-/** The values by which a row sorts. The last one is its ID. Texts are compared in natural order. */
+/** The values by which a row sorts. The last one is its ID. Strings are compared in natural order. */
 export type Rank = readonly [...(string | number)[], number];
 
 export interface ComputedOrder {

@@ -198,7 +198,7 @@ function hasSameVmid(a: TemplateProfile, b: TemplateProfile): boolean {
 }
 
 /**
- * Sorts the oldest first. If nothing else tells two apart, as in the first scan, their `ctime` decides, unless a later
+ * Sorts the oldest first. If nothing else distinguishes two, as in the first scan, their `ctime` decides, unless a later
  * change of their disks contradicts it.
  */
 function compareAge(a: TemplateProfile, b: TemplateProfile): number {

@@ -42,7 +42,7 @@ export function formatDiskRecord(
     generation: details.generation,
     disks: details.disks.filter(isCopiedDisk).map(({ drive, volume, size }) => ({ drive, volume, size })),
     cloudinit: findCloudinitVolume(details.disks),
-    // `details.readAt` is the time of the response, and a move may have ended while that was under way.
+    // `details.readAt` is the time of the response, and a move may have ended while that was in progress.
     readAt: Math.min(details.readAt, at),
     moves: details.moves ?? stored?.moves ?? [],
   };

@@ -75,7 +75,7 @@ async function readVerdict(
   const listTasks = (node: string) =>
     ignoreProxmoxError(listNodeTasks(client, node, { source: 'all', vmid: row.vmid, signal }));
   const tasks = await listTasks(found.node);
-  // Tasks stay behind when a guest migrates. Its former node may be gone for good, so nothing waits for that node.
+  // Tasks stay behind when a guest migrates. Its former node may be gone permanently, so nothing waits for that node.
   const earlier = row.node === null || row.node === found.node ? [] : await listTasks(row.node);
   const recent = tasks?.concat(earlier ?? []).filter((task) => isSinceLastRead(task, change));
   const evidence =

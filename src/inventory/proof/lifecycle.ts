@@ -120,7 +120,7 @@ export function traceTasks(node: string, tasks: readonly (Task & { upid: string 
 
 /**
  * Reads a template's tasks from all online nodes, because an earlier guest with its VMID may have left without a task.
- * The other nodes need not answer if the guest arose on its node and has not left it. Returns undefined if a needed
+ * The other nodes need not respond if the guest arose on its node and has not left it. Returns undefined if a needed
  * request fails.
  */
 export async function readLifecycle(

@@ -125,7 +125,7 @@ export function toSuccessionColumns({
   return { sourceProfile: formatProfile(sourceProfile && { ...sourceProfile, generation }), mayBeNewer };
 }
 
-/** Dates the scan at `at` in which a copy stops matching its class base. That time tells its disks from later ones. */
+/** Dates the scan at `at` in which a copy stops matching its class base. That time distinguishes its disks from later ones. */
 export function toReplacedColumns({ baseCopy }: Lineage, row: TemplateRow | undefined, at: number) {
   if (!baseCopy) return {};
   return { replacedAt: baseCopy.state === 'PRESENT' ? null : (row?.replacedAt ?? new Date(at)) };

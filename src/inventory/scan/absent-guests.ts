@@ -24,7 +24,7 @@ interface VmidProbeOptions {
 export interface AbsentGuests {
   /** The VMIDs that no guest has. */
   free: number[];
-  /** The first request that failed, or got an answer in unknown words. */
+  /** The first request that failed, or got an unrecognized response. */
   failure?: Reason;
 }
 

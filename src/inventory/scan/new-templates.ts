@@ -50,7 +50,7 @@ const absenceTimeoutMs = 5000;
 
 /**
  * Returns whether Proxmox shows that none of the VMIDs is a template, or is becoming one. Returns false in any doubt:
- * without quorum, if a guest is hidden or unreadable, or if the cluster does not answer in time.
+ * without quorum, if a guest is hidden or unreadable, or if the cluster does not respond in time.
  */
 export async function lacksTemplates(client: ProxmoxClient, vmids: readonly number[]): Promise<boolean> {
   const limit = { clock: client.clock, ms: absenceTimeoutMs };
@@ -91,7 +91,7 @@ async function isRegularGuest(
   return !template;
 }
 
-/** The flag does not tell, because Proxmox sets it before it converts the disks (`template` in qemu-server). */
+/** The flag is no evidence, because Proxmox sets it before it converts the disks (`template` in qemu-server). */
 async function isBeingConverted(
   client: ProxmoxClient,
   { kind, node, vmid }: GuestAddress,

@@ -1,5 +1,5 @@
 /**
- * A scan is not atomic: a guest can be deleted, rebuilt or migrated after it was listed. An answer that conflicts with
+ * A scan is not atomic: a guest can be deleted, rebuilt or migrated after it was listed. A response that conflicts with
  * the list therefore counts only if it does so again after a new list. A conflict never proves that a guest is gone.
  */
 import type { Reason } from '../../domain/reason.ts';
@@ -15,7 +15,7 @@ export interface Pass<Result> {
 const maxPasses = 5;
 
 /**
- * Returns a key for each answer that conflicts with the guest list.
+ * Returns a key for each response that conflicts with the guest list.
  *
  * @param reads - The listed guests whose configurations were requested.
  * @param unlisted - The VMIDs that the list omits, and that Proxmox did not confirm as free.

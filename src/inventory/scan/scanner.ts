@@ -248,7 +248,7 @@ export interface ScanData {
   free: readonly number[];
   /** VMIDs of known templates that Proxmox no longer lists but whose deletion has not been confirmed. */
   unconfirmed: readonly number[];
-  /** Set if Proxmox gave no usable answer about one of those VMIDs. */
+  /** Set if Proxmox gave no usable response about one of those VMIDs. */
   probeFailure?: Reason;
   cache: TemplateCache;
 }

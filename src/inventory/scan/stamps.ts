@@ -51,7 +51,7 @@ async function addReadings(template: ObservedTemplate, context: ReadingContext):
   if (details.taskTrail !== undefined && !needsUsage) return template;
   const diskUsage = needsUsage ? await readDiskUsage(template, details, context) : details.diskUsage;
   const taskTrail = await readTaskTrail(template, context);
-  // Only the tasks tell a write from a migration away and back.
+  // Only the tasks distinguish a write from a migration away and back.
   const readings = { taskTrail, diskUsage: taskTrail && diskUsage };
   context.signal?.throwIfAborted();
   const cached = context.cache.guests.get(vmid);

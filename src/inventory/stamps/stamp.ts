@@ -31,7 +31,7 @@ const stampSchema = z.object({
     .optional(),
   /**
    * When a scan found a new conversion of a guest that has its predecessor's identifiers, in epoch milliseconds. It
-   * tells their builds apart.
+   * distinguishes their builds.
    */
   reconvertedAt: z.number().optional(),
   /** When a scan last found that a disk was replaced or written to, in epoch milliseconds. */

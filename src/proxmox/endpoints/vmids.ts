@@ -1,6 +1,6 @@
 /**
  * Asks Proxmox about VMIDs. "No guest has this VMID" and "a new guest may have it" are two questions, because the
- * datacenter can forbid a VMID that is vacant. Any account may ask, and the answer also covers guests that it cannot see.
+ * datacenter can forbid a VMID that is vacant. Any account may ask, and the response also covers guests that it cannot see.
  */
 import { z } from 'zod';
 import type { VmidRule } from '../../domain/vmid-rule.ts';

@@ -100,7 +100,7 @@ interface CertificateOptions {
   ca?: string;
 }
 
-/** Fetches the certificates of the hosts that answer. The message of each failure starts with its host. */
+/** Fetches the certificates of the hosts that respond. The message of each failure starts with its host. */
 export async function fetchServerCertificates(
   endpoints: readonly NodeEndpoint[],
   options: CertificateOptions,

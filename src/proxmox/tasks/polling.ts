@@ -117,7 +117,7 @@ class StatusPoller {
     }
   }
 
-  /** Records that the node has answered a request about the task. */
+  /** Records that the node has responded to a request about the task. */
   recordResponse(): void {
     this.#lastResponseAt = this.#client.clock.now();
     this.#found = true;

@@ -1,6 +1,6 @@
 /**
  * Recognizes the task with which the web interface removes a VM's unused disk, as people do after a move. It cannot
- * have written to a disk, but has the same type as an import, so only its log tells them apart. The same change to a
+ * have written to a disk, but has the same type as an import, so only its log distinguishes them. The same change to a
  * container leaves no task.
  */
 import type { ProxmoxClient } from '../client.ts';

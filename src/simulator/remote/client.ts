@@ -16,7 +16,7 @@ export interface RemoteEndpoint {
 
 /** Milliseconds before a connection attempt fails if no host has the address. */
 const noRouteTime = 3_000;
-/** Milliseconds before an attempt fails if packets are dropped. By then, pveproxy has answered with HTTP 596. */
+/** Milliseconds before an attempt fails if packets are dropped. By then, pveproxy has responded with HTTP 596. */
 const connectTimeout = 60_000;
 /** Milliseconds needed for a TLS handshake. */
 const handshakeTime = 20;

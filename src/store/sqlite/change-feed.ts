@@ -17,7 +17,7 @@ const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string()
 export function createSqliteFeed(prisma: PrismaClient, revision: Revision): ChangeFeed {
   let last: { readonly versions: TableVersions; readonly end: string } | undefined;
   return {
-    // Every lookup asks for the end, and the revision tells without a query that nothing has been committed.
+    // Every lookup asks for the end, and the revision shows without a query that nothing has been committed.
     findEnd: async () => {
       const versions = revision.current();
       if (last?.versions !== versions) last = { versions, end: await readEnd(prisma) };

@@ -110,7 +110,7 @@ interface Situation {
   readonly events: readonly ((lab: Lab) => Promise<unknown>)[];
   readonly state: Headline['state'];
   readonly text: string;
-  /** The codes of the errors and warnings that nobody has acknowledged. */
+  /** The codes of the errors and warnings that are not acknowledged. */
   readonly open?: readonly string[];
 }
 

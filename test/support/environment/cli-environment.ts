@@ -16,7 +16,7 @@ import { withLowVmids } from '../low-vmids.ts';
 import { ManualClock } from '../manual-clock.ts';
 import { createTestEnvironment } from './environment.ts';
 
-/** A test environment that is used through the CLI. Each command opens the database in `data/` anew. */
+/** A test environment that is used through the CLI. Each command opens the database in `data/` again. */
 export interface CliEnvironment {
   readonly simulator: Simulator;
   readonly addresses: readonly SimulatorAddress[];

@@ -65,7 +65,7 @@ async function promptAlias(
   ]);
 }
 
-/** Returns the line that tells what to clone for a family that the setup has defined. */
+/** Returns the line that says what to clone for a family that the setup has defined. */
 export function describeNameToClone({ aliases, channels, source }: FamilySpec): string {
   const tags = channels === 'tags' ? ` (or the tags ${source?.options.tags} and channel-latest)` : '';
   return `  ${aliases['latest']}${tags}`;

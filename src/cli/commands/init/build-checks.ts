@@ -56,7 +56,7 @@ export async function checkFamilies(
   }
 }
 
-/** Prints the checks, and asks how to go on. Returns `retry` if the user wants to check again. */
+/** Prints the checks, and asks how to continue. Returns `retry` if the user wants to check again. */
 async function checkOnce(
   context: SetupContext,
   client: ProxmoxClient,

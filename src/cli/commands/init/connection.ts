@@ -328,7 +328,7 @@ function isConnectionFailure({ subject, severity }: CheckResult): boolean {
   return subject === 'connection' && severity === 'ERROR';
 }
 
-/** Asks how to go on if a check failed. @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup. */
+/** Asks how to continue if a check failed. @throws {CommandFailed} `CHECKS_FAILED` in an unattended setup. */
 export async function chooseNextAction(
   context: SetupContext,
   checks: readonly CheckResult[],

@@ -21,7 +21,7 @@ export type VerifiedHost = NodeEndpoint & Pick<ServerCertificate, 'sha256' | 'is
 export const handshakeTimeoutMs = 3000;
 
 /**
- * Lists the addresses at which a node may answer, the preferred one first. A public authority certifies names, so the
+ * Lists the addresses at which a node may respond, the preferred one first. A public authority certifies names, so the
  * node's name in the entered domain is tried, too. Behind a tunnel, other networks are not the cluster's.
  */
 export function listCandidates(

@@ -27,7 +27,7 @@ export function listPins({ tls }: ClusterConfig): string[] {
 }
 
 /**
- * Lists the clusters that answer at none of their addresses. Only these can have moved: a host that has left a
+ * Lists the clusters that respond at none of their addresses. Only these can have moved: a host that has left a
  * cluster, or was cloned from a node's disk, has the same certificate and CA too.
  */
 export async function listUnreachable(

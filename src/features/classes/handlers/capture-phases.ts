@@ -137,7 +137,7 @@ async function restoreTeacher(context: StepContext, step: StepRow): Promise<Step
   return saveState(context, step, { teacher: { ...teacher, mustStart: false }, ...(warning && report) });
 }
 
-/** Returns the reason if the start has failed for good. */
+/** Returns the reason if the start has failed permanently. */
 async function startTeacher(context: StepContext, step: StepRow, { address }: PresentGuest) {
   const { client, signal } = context;
   try {

@@ -2,7 +2,7 @@ import type { ObservedNode } from '../../../inventory/observation.ts';
 import { isUntested, newestTestedVersion } from '../../../proxmox/versions.ts';
 import { reportOn, type CheckResult } from '../results.ts';
 
-/** Notes the Proxmox VE versions that are newer than any we tested. `contacted` is that of the node that answered. */
+/** Notes the Proxmox VE versions that are newer than any we tested. `contacted` is that of the node that responded. */
 export function checkVersions(
   contacted: string,
   nodes: readonly Pick<ObservedNode, 'version'>[],

@@ -5,7 +5,7 @@
  *   resize gives new content. A version stores the build IDs that it has **accepted**.
  * - A version is **pinned** if it is revoked, or promoted to a channel other than `latest`.
  * - A **claim** is the version that a template appears to have (`claims.ts`). An original claims the version in its
- *   name, tag or creation time. The content of a pinned version goes on claiming it after a rename.
+ *   name, tag or creation time. The content of a pinned version keeps claiming it after a rename.
  * - A **link copy** was brought from another cluster. It claims the version of its original. If that is gone, it claims
  *   the version that stores its content as `accepted` or `displaced`, or else the one in its own name, tag or time.
  *

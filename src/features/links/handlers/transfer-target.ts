@@ -92,7 +92,7 @@ export async function startTransfer(
   const remoteVmid = isUsable ? target.vmid : await allocateTargetVmid(context, target);
   if (isUsable) await recordVmid(context.store.prisma, client.clusterId, range, remoteVmid);
   const avoid = [...new Set([...state.avoid, remoteVmid])];
-  // A step that is retried counts its timeouts anew.
+  // A step that is retried counts its timeouts again.
   const parameters = formatCloneState({ ...state, avoid, timeouts: undefined });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
 }

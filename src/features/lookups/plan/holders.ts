@@ -12,7 +12,7 @@ export interface VmidHolder extends Pick<
 }
 
 /**
- * Returns a test for whether a template's cluster may answer. Configured clusters are preferred, as in
+ * Returns a test for whether a template's cluster may serve a lookup. Configured clusters are preferred, as in
  * `loadClusterPreference`, and then those that have the node. The holders' roles and states are ignored.
  */
 export function preferClusters(

@@ -1,4 +1,4 @@
-/** Turns the facts of a lookup into its answer: a template, or the reason why there is none. */
+/** Turns the facts of a lookup into its result: a template, or the reason why there is none. */
 import { findCloneBlocker, type Availability } from '../../../inventory/cloneable.ts';
 import { suggestAlternatives } from '../../../lib/suggestions.ts';
 import { chooseForNode } from './choose-for-node.ts';

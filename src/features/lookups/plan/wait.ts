@@ -27,7 +27,7 @@ export type LookupSubject =
     };
 
 interface WaitFacts {
-  /** Limited to the caller's scope, so that no answer reveals another cluster's templates. */
+  /** Limited to the caller's scope, so that no result reveals another cluster's templates. */
   readonly evaluation: Evaluation;
   readonly cluster: ClusterEvaluation;
   /** Undefined if any node of the cluster will do. */

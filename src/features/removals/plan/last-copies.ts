@@ -1,4 +1,4 @@
-/** Decides which templates a removal step may rely on while other removals are under way. It is pure. */
+/** Decides which templates a removal step may rely on while other removals are in progress. It is pure. */
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { findImageHolder, type ImageFacts } from '../../../inventory/images.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';

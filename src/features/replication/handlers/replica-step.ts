@@ -26,7 +26,7 @@ export const replicaStepHandler = {
   },
 } satisfies StepHandler;
 
-/** Creates the token of a planned step. It tells the copy of a class base from a replica. */
+/** Creates the token of a planned step. It distinguishes the copy of a class base from a replica. */
 export function createStepToken({ classId }: PlannedStep, random: Random): string {
   const token = createToken(random);
   return classId === undefined ? token : formatBaseCopyToken(token);

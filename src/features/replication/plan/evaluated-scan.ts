@@ -73,7 +73,7 @@ export interface EvaluatedScan extends ClusterState, Pick<Scan, 'observation' | 
   readonly bases: readonly PlanSource[];
 }
 
-/** Evaluates a cluster as it is after a scan. The blockers of the requested copies are left out, for a plan to find anew. */
+/** Evaluates a cluster as it is after a scan. The blockers of the requested copies are left out, for a plan to find again. */
 export function evaluateScan(
   { observation, policy, request, isRecorded }: Scan,
   stored: StoredCluster,

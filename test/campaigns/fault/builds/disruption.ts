@@ -40,7 +40,7 @@ export class Disruptor {
     this.#surroundings = surroundings;
   }
 
-  /** Resolves when the disruption, if it has begun, is over. */
+  /** Resolves when the disruption, if it has started, is over. */
   async settled(): Promise<void> {
     await this.#action;
   }
