@@ -1,7 +1,7 @@
 /** Tests that actions report what happened, that forms advise in their own terms, and that typed text is kept. */
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { startReceiver } from '../webhooks/support/receiver.ts';
+import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
 import { chooseFromMenu, confirmDialog, press, pressInDialog } from './support/buttons.ts';
 import { cutRequests, loseNextResponse } from './support/network.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
@@ -10,8 +10,11 @@ import { createToken, signIn } from './support/tokens.ts';
 let dashboard: Dashboard;
 let page: Page;
 let token: string;
+let receiver: Receiver;
 
 beforeAll(async () => {
+  receiver = await startReceiver();
+  receiver.react = () => 500;
   dashboard = await openDashboard({
     speed: 200,
     config: { replicateAtStart: false, scanInterval: 0, webhookAllowedHosts: ['127.0.0.1'] },
@@ -22,7 +25,10 @@ beforeAll(async () => {
   await sheet().waitFor({ state: 'detached' });
 });
 afterEach(() => dashboard.hub().jobs?.settled());
-afterAll(() => dashboard.close());
+afterAll(async () => {
+  await dashboard.close();
+  await receiver.close();
+});
 
 const go = (path: string) => page.goto(`${dashboard.url}${path}`);
 const sheet = () => page.getByRole('dialog');
@@ -60,13 +66,11 @@ describe('an action shows its real outcome', () => {
     await page.getByRole('complementary').getByText('did you mean "beta2"?').waitFor();
     await press(page, 'Save policy');
     await toast().getByText('did you mean "beta2"?').waitFor();
+    expect(await toast().innerText()).toContain('“Excluded nodes” refers to');
     await dashboard.hub().replicator?.resetPolicy('beta');
   });
 
   test('a failed webhook test is a failure, which ends when the webhook is saved', async () => {
-    const receiver = await startReceiver();
-    onTestFinished(() => receiver.close());
-    receiver.react = () => 500;
     await go('/settings?view=webhooks');
     await press(page, 'New webhook');
     await page.getByLabel('URL').fill(receiver.url);
@@ -77,7 +81,6 @@ describe('an action shows its real outcome', () => {
     await press(page, 'Edit');
     await confirmDialog(page, 'Save webhook');
     await expect.poll(() => page.getByText('The test failed').count()).toBe(0);
-    await prisma().webhook.deleteMany();
   });
 
   test('a run links to its retry, and is not retried twice', async () => {
