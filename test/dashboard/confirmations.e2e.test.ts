@@ -10,17 +10,19 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 const versions = { '1.9.0': 7190, '2.0.0': 7200, '2.1.0': 7210 };
 const family = { name: 'web', originals: { names: ['web-*'] }, version: { pattern: 'web-(?<version>.+)' } };
 
+const createOriginal = (vmid: number, name: string) => ({
+  vmid,
+  name,
+  node: 'pve1',
+  template: true,
+  disks: [{ key: 'scsi0', storage: 'data', size: '1G' }],
+});
+
 let dashboard: Dashboard;
 let page: Page;
 
 beforeAll(async () => {
-  const originals = Object.entries(versions).map(([version, vmid]) => ({
-    vmid,
-    name: `web-${version}`,
-    node: 'pve1',
-    template: true,
-    disks: [{ key: 'scsi0', storage: 'data', size: '1G' }],
-  }));
+  const originals = Object.entries(versions).map(([version, vmid]) => createOriginal(vmid, `web-${version}`));
   const clusters = buildClassWorld({ nodes: 2 }).clusters.map((cluster) => ({
     ...cluster,
     guests: [...(cluster.guests ?? []), ...originals],
@@ -181,4 +183,20 @@ test('a class does not get the name of another, by a reload after a lost respons
   await name.fill('networks');
   await pressInDialog(page, 'Save class');
   await sheet().getByText('A class named “Networks” already exists').waitFor();
+});
+
+test('a replication is refused after its plan has gained a template', async () => {
+  const countRuns = () => dashboard.hub().store.prisma.replicationRun.count();
+  await page.goto(`${dashboard.url}/clusters/${clusterId}`);
+  await press(page, 'Replicate now');
+  await waitForPreview('Start replication');
+  await dashboard.simulator.control({ do: 'add-guest', guest: createOriginal(7300, 'unseen') });
+  await dashboard.simulator.control({ do: 'broadcast' });
+  await send(`scanCluster(input: { clusterId: "${clusterId}" })`);
+  const before = await countRuns();
+  await expectRefusal('Start replication');
+  expect(await countRuns()).toBe(before);
+  await sheet().getByText('unseen → pve2').waitFor();
+  await confirmDialog(page, 'Start replication');
+  expect(await countRuns()).toBe(before + 1);
 });
