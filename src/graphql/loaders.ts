@@ -63,6 +63,7 @@ import {
   isSourceOf,
   listCopyConditions,
   listSourceConditions,
+  relativeColumns,
 } from '../inventory/lineage/relatives.ts';
 import { readRunWaits, type RunWait } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
@@ -71,10 +72,8 @@ import { measureRow, type Budget } from './execution/budget.ts';
 import { getDelegate } from './reads/conditions.ts';
 import type { Services } from './services.ts';
 
-/** The relations to load with a template, which Pothos derives from the GraphQL selection. */
-interface TemplateQuery {
-  include?: Prisma.TemplateInclude;
-}
+/** The columns and relations to load with a template, which follow from the GraphQL selection. */
+export type TemplateQuery = Pick<Prisma.TemplateFindManyArgs, 'select' | 'include'>;
 
 interface StepQuery {
   include?: Prisma.ReplicationStepInclude;
@@ -476,10 +475,17 @@ async function loadProxmoxNames({ prisma }: Store, keys: readonly NameKey[]) {
   return new Map(keys.map((key) => [key, names.get(identify(key)) ?? key.name]));
 }
 
+const relativeSelect = Object.fromEntries(relativeColumns.map((column) => [column, true]));
+
+function findRelatives(options: LoaderOptions, query: LineageKey['query']): Promise<Template[]> {
+  const select = query.select && { ...query.select, ...relativeSelect };
+  return findRows(options, 'Template', { ...query, select, orderBy: { id: 'asc' } });
+}
+
 async function loadSources(options: LoaderOptions, keys: readonly LineageKey[], query: TemplateQuery) {
   const copies = keys.map(({ template }) => template);
   const where = { OR: listSourceConditions(copies) };
-  const found = await findRows<Template>(options, 'Template', { ...query, where, orderBy: { id: 'asc' } });
+  const found = await findRelatives(options, { ...query, where });
   const byAddress = Map.groupBy(found, (source) => formatAddress(source, source.vmid));
   return copies.map((copy) =>
     byAddress.get(formatAddress(copy, copy.sourceVmid))?.find((source) => isSourceOf(source, copy)),
@@ -489,7 +495,7 @@ async function loadSources(options: LoaderOptions, keys: readonly LineageKey[], 
 async function loadReplicas(options: LoaderOptions, keys: readonly LineageKey[], query: LineageKey['query']) {
   const sources = keys.map(({ template }) => template);
   const where = { AND: [query.where ?? {}, { OR: listCopyConditions(sources) }] };
-  const found = await findRows<Template>(options, 'Template', { ...query, where, orderBy: { id: 'asc' } });
+  const found = await findRelatives(options, { ...query, where });
   const byAddress = Map.groupBy(found, (copy) => formatAddress(copy, copy.sourceVmid));
   return sources.map((source) =>
     byAddress.get(formatAddress(source, source.vmid))?.filter((copy) => isReplicaOf(copy, source)),

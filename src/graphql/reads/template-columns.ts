@@ -1,11 +1,15 @@
 /**
- * Finds the columns that a page of templates needs, because converting unused columns is expensive.
+ * Finds the columns that a query of templates needs, because converting unused columns is expensive.
  * A field loads what `columnsByField` lists, or else the column with the field's name, or else the whole row.
  */
+import { queryFromInfo } from '@pothos/plugin-prisma';
 import { Kind, type FieldNode, type GraphQLResolveInfo, type SelectionNode } from 'graphql';
 import type { Prisma, Template } from '../../../prisma/types.ts';
+import { relativeColumns } from '../../inventory/lineage/relatives.ts';
 import { findClusterColumn } from '../../store/access-scope.ts';
 import type { Store } from '../../store/store.ts';
+import type { GraphqlContext } from '../context.ts';
+import type { TemplateQuery } from '../loaders.ts';
 import { rowPaths } from './pagination.ts';
 
 /** The fields of `Template` that read other columns than the one with their name. */
@@ -19,6 +23,8 @@ const columnsByField: Partial<Record<string, readonly (keyof Template)[] | 'all'
   clusterNode: ['clusterId', 'node'],
   sourceCluster: ['sourceClusterId'],
   class: ['classId'],
+  source: relativeColumns,
+  replicas: relativeColumns,
   storages: ['storageNames'],
   onSharedStorage: 'all',
   placements: ['id'],
@@ -30,8 +36,22 @@ export function selectTemplateColumns(
   info: GraphQLResolveInfo,
   store: Store,
 ): Prisma.TemplateSelect | undefined {
+  return selectColumns(
+    rowPaths.flatMap((path) => listFieldsAt(path, info)),
+    store,
+  );
+}
+
+/** Returns the columns and relations to load for a field whose type is `Template`, or a list of it. */
+export function planTemplateQuery(context: GraphqlContext, info: GraphQLResolveInfo): TemplateQuery {
+  const { include }: TemplateQuery = queryFromInfo({ context, info });
+  const columns = selectColumns(listFieldsAt([], info), context.store);
+  return columns ? { select: { id: true, ...columns, ...include } } : { include };
+}
+
+function selectColumns(fields: readonly FieldNode[], store: Store): Prisma.TemplateSelect | undefined {
   const select: Record<string, true> = {};
-  for (const { name } of rowPaths.flatMap((path) => listFieldsAt(path, info))) {
+  for (const { name } of fields) {
     const columns = columnsByField[name.value] ?? listDefaultColumns(name.value, store);
     if (columns === 'all') return undefined;
     for (const column of columns) select[column] = true;

@@ -3,17 +3,18 @@ import { getTemplateRole, type RoleColumns } from '../../domain/template-role.ts
 import { isPublished, wherePublished } from './publication.ts';
 
 /** The columns that relate a replica to its source. The two have no foreign key, because VMIDs are reused. */
-type Relative = Pick<
-  Template,
-  | 'clusterId'
-  | 'clusterIp'
-  | 'vmid'
-  | 'sourceVmid'
-  | 'sourceClusterId'
-  | 'sourceGeneration'
-  | 'isReplica'
-  | 'state'
->;
+export const relativeColumns = [
+  'clusterId',
+  'clusterIp',
+  'vmid',
+  'sourceVmid',
+  'sourceClusterId',
+  'sourceGeneration',
+  'isReplica',
+  'state',
+] as const;
+
+type Relative = Pick<Template, (typeof relativeColumns)[number]>;
 
 type ClusterNames = Pick<Template, 'clusterId' | 'clusterIp'>;
 

@@ -94,6 +94,16 @@ const forms: ((selection: string) => string)[] = [
     `{ templates { ...Page } } fragment Page on TemplateConnection { edges { ... { node { ${selection} } } } }`,
 ];
 
+/** The other fields that load only the selected columns of their templates. */
+const nestedForms: typeof forms = [
+  (selection) => `{ templates { nodes { replicas { ${selection} } } } }`,
+  (selection) => `{ templates { nodes { source { ${selection} } } } }`,
+  (selection) => `{ templates { nodes { placements { template { ${selection} } } } } }`,
+  (selection) => `{ clusters { templates(first: 2) { ${selection} } } }`,
+  (selection) => `{ clusters { nodes { templates { ${selection} } } } }`,
+  (selection) => `{ templatesByName(name: "debian") { ${selection} } }`,
+];
+
 /** Selects a field that loads whole rows, without changing the answer. */
 const wholeRows = 'changes @skip(if: true) { kind }';
 
@@ -118,7 +128,7 @@ describe.each([localAdmin, limited])('for the caller $name', (caller) => {
 
   test('random selections give the same answers as from whole rows', async () => {
     await fc.assert(
-      fc.property(fc.constantFrom(...forms), selections, async (form, selection) => {
+      fc.property(fc.constantFrom(...forms, ...nestedForms), selections, async (form, selection) => {
         expect(await run(form(selection), caller)).toEqual(
           await run(form(`${selection} ${wholeRows}`), caller),
         );
@@ -132,6 +142,13 @@ describe.each([localAdmin, limited])('for the caller $name', (caller) => {
     await run(form('id title: name role tags sourceNode'), caller);
     await run(form(`name ${wholeRows}`), caller);
     expect(statements.map((sql) => sql.includes('os_type'))).toEqual([false, true]);
+  });
+
+  test.each(nestedForms)('nested form %# finds templates without loading whole rows', async (form) => {
+    const statements = recordSelects();
+    expect(JSON.stringify(await run(form('title: name'), caller))).toContain('"title":"stable"');
+    // An evaluation reads `os_type` too, for the originals.
+    expect(statements.filter((sql) => sql.includes('created_by'))).toEqual([]);
   });
 
   test.each(['cluster', 'sourceCluster', 'class', 'clusterNode'])(

@@ -6,11 +6,13 @@ import { holdsDisks } from '../../../proxmox/storage-types.ts';
 import { whereListed } from '../../../store/clusters.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { readFirst } from '../../reads/pagination.ts';
+import { planTemplateQuery } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
 import { nodeOptions } from '../fields.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
+import { TemplateRef } from '../templates/types.ts';
 
 /** Reads the usage figures of a node or storage from its cluster's `measures` column. */
 async function readMeasurement(row: MeasuredResource & { clusterId: string }, { loaders }: GraphqlContext) {
@@ -139,16 +141,16 @@ builder.prismaObjectFields('Cluster', (t) => ({
     resolve: (query, { id }, _args, { loaders }) =>
       loaders.storageList.load({ parent: { clusterId: id }, query: { ...query, orderBy: storageOrder } }),
   }),
-  templates: t.prismaField({
-    type: ['Template'],
+  templates: t.field({
+    type: [TemplateRef],
     args: { first: t.arg.int({ description: 'Maximum number of templates. Defaults to all.' }) },
     complexity: { field: 1, multiplier: 50 },
     description:
       'The templates that exist in the cluster, sorted by VMID. To filter them or to read them in pages, use `Query.templates`.',
-    resolve: (query, { id }, args, { loaders }) =>
-      loaders.templateList.load({
+    resolve: ({ id }, args, context, info) =>
+      context.loaders.templateList.load({
         parent: { clusterId: id },
-        query: { ...query, ...existingTemplates, take: readFirst(args) },
+        query: { ...planTemplateQuery(context, info), ...existingTemplates, take: readFirst(args) },
       }),
   }),
   templateCount: t.relationCount('templates', {
@@ -208,15 +210,15 @@ builder.prismaNode('Node', {
 });
 
 builder.prismaObjectField('Node', 'templates', (t) =>
-  t.prismaField({
-    type: ['Template'],
+  t.field({
+    type: [TemplateRef],
     complexity: { field: 1, multiplier: 20 },
     description:
       'The templates on the node, sorted by VMID. Templates that no longer exist in Proxmox are excluded.',
-    resolve: (query, { clusterId, name: node }, _args, { loaders }) =>
-      loaders.templateList.load({
+    resolve: ({ clusterId, name: node }, _args, context, info) =>
+      context.loaders.templateList.load({
         parent: { clusterId, node },
-        query: { ...query, ...existingTemplates },
+        query: { ...planTemplateQuery(context, info), ...existingTemplates },
       }),
   }),
 );

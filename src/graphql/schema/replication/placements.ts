@@ -4,8 +4,10 @@ import {
   type Placement,
   type PlacementCount,
 } from '../../../features/placements/index.ts';
+import { planTemplateQuery } from '../../reads/template-columns.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { Integrity, NodeState } from '../enums.ts';
+import { TemplateRef } from '../templates/types.ts';
 
 export const PlacementStatus = defineEnum('PlacementStatus', {
   description:
@@ -78,13 +80,13 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
 });
 
 builder.objectFields(PlacementRef, (t) => ({
-  template: t.prismaField({
-    type: 'Template',
+  template: t.field({
+    type: TemplateRef,
     nullable: true,
     complexity: { field: 1, multiplier: 4 },
     description: 'The original template or replica that was most recently found on the node, if any.',
-    resolve: (query, { templateId: id }, _args, { loaders }) =>
-      id === null ? null : loaders.templates.load({ id, query }),
+    resolve: ({ templateId: id }, _args, context, info) =>
+      id === null ? null : context.loaders.templates.load({ id, query: planTemplateQuery(context, info) }),
   }),
   step: t.prismaField({
     type: 'ReplicationStep',

@@ -9,13 +9,14 @@ import {
 import { findNamedOriginals, type NamedOriginal } from '../../../features/placements/index.ts';
 import { RequestError } from '../../errors.ts';
 import { expensiveFieldCost } from '../../execution/limits.ts';
+import { planTemplateQuery } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments } from '../clusters/arguments.ts';
 import { TemplateRef } from './types.ts';
 
 builder.queryFields((t) => ({
-  templatesByName: t.prismaField({
-    type: ['Template'],
+  templatesByName: t.field({
+    type: [TemplateRef],
     args: {
       name: t.arg.string({ required: true, description: 'Exact `name` or `versionedName`. Case-sensitive.' }),
       ...clusterArguments,
@@ -23,7 +24,9 @@ builder.queryFields((t) => ({
     complexity: { field: 1, multiplier: 20 },
     description:
       'Lists the templates with a given name, and the replicas of originals with that name. A displaced original and its replicas come last. Revoked versions, outdated replicas and templates that are not verified are excluded.',
-    resolve: async (query, _parent, args, { store, clock, loaders }) => {
+    resolve: async (_parent, args, context, info) => {
+      const { store, clock, loaders } = context;
+      const query = planTemplateQuery(context, info);
       const found = await listTemplatesByName({ store, now: clock.now() }, args);
       const rows = await Promise.all(found.map(({ id }) => loaders.templates.load({ id, query })));
       return rows.flatMap((row) => row ?? []);

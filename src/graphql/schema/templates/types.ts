@@ -1,6 +1,7 @@
 import { getTemplateRole } from '../../../domain/template-role.ts';
 import { getBaseRevision, loadSharedStorageCheck } from '../../../features/lookups/index.ts';
 import { digestTemplateState } from '../../../features/replication/index.ts';
+import { planTemplateQuery } from '../../reads/template-columns.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, Integrity, TemplateRole, TemplateState } from '../enums.ts';
@@ -149,19 +150,23 @@ builder.prismaObjectFields('Template', (t) => ({
     nullable: true,
     description: 'The class that the template belongs to, if any.',
   }),
-  source: t.prismaField({
-    type: 'Template',
+  source: t.field({
+    type: TemplateRef,
     nullable: true,
     description:
       'The original of this replica. Null if the template is not a replica or the original is unknown.',
-    resolve: (query, template, _args, { loaders }) => loaders.source.load({ template, query }),
+    resolve: (template, _args, context, info) =>
+      context.loaders.source.load({ template, query: planTemplateQuery(context, info) }),
   }),
-  replicas: t.prismaField({
-    type: ['Template'],
+  replicas: t.field({
+    type: [TemplateRef],
     description:
       'The existing templates in this cluster that have `isReplica` set and this VMID as their `sourceVmid`, sorted by database ID. Besides current replicas, these are outdated and unverified ones, previous images, and class bases, whose content may differ. Deleted templates, published class bases and copies in other clusters are excluded. Orphaned copies are included only if this template is deleted. To find what to clone, use `resolveTemplate`.',
-    resolve: (query, template, _args, { loaders }) =>
-      loaders.replicas.load({ template, query: { ...query, where: { state: { not: 'MISSING' } } } }),
+    resolve: (template, _args, context, info) =>
+      context.loaders.replicas.load({
+        template,
+        query: { ...planTemplateQuery(context, info), where: { state: { not: 'MISSING' } } },
+      }),
   }),
 }));
 
