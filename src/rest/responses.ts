@@ -140,29 +140,38 @@ function sumByNode(counts: readonly { node: string | null; count: number }[]): R
  * have six digits and are omitted if zero.
  */
 function formatLegacyTime(at: Date): string {
-  const [seconds, fraction] = at.toISOString().slice(0, -1).split('.');
-  return fraction === '000' ? `${seconds}` : `${seconds}.${fraction}000`;
+  const text = at.toISOString();
+  return text.endsWith('.000Z') ? text.slice(0, -'.000Z'.length) : `${text.slice(0, -1)}000`;
 }
 
-/** Converts a template that a list document selected to the legacy format. */
-const listedTemplate = templateRow.extend({
-  source_cluster_id: z
-    .string()
-    .nullable()
-    .transform((id) => id ?? undefined),
-  last_verified_at: formattedTime,
-});
+/** A template as a list document selects it. */
+interface SelectedTemplate extends Omit<
+  z.output<typeof templateRow>,
+  'source_cluster_id' | 'last_verified_at'
+> {
+  readonly source_cluster_id: string | null;
+  readonly last_verified_at: Date | null;
+}
+
+/** Converts templates to the legacy format. GraphQL has checked their fields, and to repeat that would slow down lists. */
+const listedTemplates = z.custom<SelectedTemplate[]>(Array.isArray).transform((rows) =>
+  rows.map((row): z.output<typeof templateRow> => ({
+    ...row,
+    source_cluster_id: row.source_cluster_id ?? undefined,
+    last_verified_at: row.last_verified_at && formatLegacyTime(row.last_verified_at),
+  })),
+);
 
 /** GraphQL result of `documents.list`. */
 export const listResult = z.object({
   templates: z.object({
     pageInfo: z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() }),
-    nodes: z.array(listedTemplate),
+    nodes: listedTemplates,
   }),
 });
 
 /** GraphQL result of `documents.byName`. */
-export const byNameResult = z.object({ templatesByName: z.array(listedTemplate) });
+export const byNameResult = z.object({ templatesByName: listedTemplates });
 
 /** Response body of /api/families/{family}/channels/{channel}. */
 export const channelResponse = z.object({

@@ -3,7 +3,7 @@ import { copyLimits, type CopySource } from './copy-source.ts';
 import type { Database } from './database.ts';
 import { DatabaseError } from './errors.ts';
 import type { Store } from './store.ts';
-import type { Table, Tables } from './tables.ts';
+import { toDelegateName, type Table, type Tables } from './tables.ts';
 
 export interface StoreCopyOptions {
   readonly from: CopySource;
@@ -114,7 +114,7 @@ interface ModelDelegate {
 }
 
 function getDelegate(database: object, { model }: Table): ModelDelegate {
-  const delegate: unknown = Reflect.get(database, model.charAt(0).toLowerCase() + model.slice(1));
+  const delegate: unknown = Reflect.get(database, toDelegateName(model));
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- Prisma has no common type for its model delegates.
   return delegate as ModelDelegate;
 }

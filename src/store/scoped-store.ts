@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/types.ts';
 import { getTableScope, getRowCondition, type TableScope, type AccessScope } from './access-scope.ts';
 import type { Store } from './store.ts';
-import type { Relation, Tables } from './tables.ts';
+import { toDelegateName, type Relation, type Tables } from './tables.ts';
 
 const readOperations: ReadonlySet<string> = new Set([
   'aggregate',
@@ -27,37 +27,65 @@ export function createScopedStore(store: Store, scope: AccessScope): Store {
   };
 }
 
+/** The methods that would return a client without the scope. */
+const clientFactories: ReadonlySet<string | symbol> = new Set(['$extends', '$transaction']);
+
+/** Replaces each model of a client. A client extension could intercept the same calls, but slows down every row. */
 function createScopedClient(prisma: PrismaClient, context: ScopeContext): PrismaClient {
-  const scoped = prisma.$extends({
-    query: {
-      $allModels: {
-        $allOperations: async ({ model, operation, args, query }) => {
-          if (!readOperations.has(operation))
-            throw new TypeError(
-              `Cannot run ${operation}: a store that is restricted to a caller's access scope is read-only`,
-            );
-          const filter = getRowFilter(model, context);
-          const { clusters, ownerId } = context.scope;
-          // Except for a teacher, a caller with access to all clusters may read every related row.
-          if (clusters === null && ownerId === undefined) return query(applyRowFilter(args, filter));
-          const nested = addCondition(
-            scopeRelations(args, model, context),
-            getRowCondition(model, context.scope),
-          );
-          // Prisma batches `findUnique` calls only if they filter by key alone, so check the row afterwards.
-          // An inaccessible row falls through to the filtered query, which reports it as missing.
-          if (operation.startsWith('findUnique')) {
-            const row: unknown = await query(selectScopeColumn(nested, filter));
-            if (row === null || matchesFilter(row, filter))
-              return hideInaccessibleRelations(row, model, context);
-          }
-          return hideInaccessibleRelations(await query(applyRowFilter(nested, filter)), model, context);
+  const delegates = new Map<string | symbol, object>();
+  for (const model of context.tables.keys()) {
+    const name = toDelegateName(model);
+    const handler: ProxyHandler<object> = {
+      get:
+        (_target, operation) =>
+        (args: object = {}) => {
+          const query: Query = (scopedArgs) => Reflect.get(prisma, name)[operation](scopedArgs);
+          return runInScope({ model, operation: String(operation), args, query }, context);
         },
-      },
+    };
+    delegates.set(name, new Proxy({}, handler));
+  }
+  return new Proxy(prisma, {
+    get: (client, name): unknown => {
+      if (clientFactories.has(name)) throw createReadOnlyError(String(name));
+      return delegates.get(name) ?? Reflect.get(client, name);
     },
   });
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- An extended client lacks only `$on`, which is unused.
-  return scoped as unknown as PrismaClient;
+}
+
+type Query = (args: object) => Promise<unknown>;
+
+/** A call such as `template.findMany(args)`. `query` makes the same call without the scope. */
+interface ModelCall {
+  readonly model: string;
+  readonly operation: string;
+  readonly args: object;
+  readonly query: Query;
+}
+
+async function runInScope(
+  { model, operation, args, query }: ModelCall,
+  context: ScopeContext,
+): Promise<unknown> {
+  if (!readOperations.has(operation)) throw createReadOnlyError(operation);
+  const filter = getRowFilter(model, context);
+  const { clusters, ownerId } = context.scope;
+  // Except for a teacher, a caller with access to all clusters may read every related row.
+  if (clusters === null && ownerId === undefined) return query(applyRowFilter(args, filter));
+  const nested = addCondition(scopeRelations(args, model, context), getRowCondition(model, context.scope));
+  // Prisma batches `findUnique` calls only if they filter by key alone, so check the row afterwards.
+  // An inaccessible row falls through to the filtered query, which reports it as missing.
+  if (operation.startsWith('findUnique')) {
+    const row = await query(selectScopeColumn(nested, filter));
+    if (row === null || matchesFilter(row, filter)) return hideInaccessibleRelations(row, model, context);
+  }
+  return hideInaccessibleRelations(await query(applyRowFilter(nested, filter)), model, context);
+}
+
+function createReadOnlyError(operation: string): TypeError {
+  return new TypeError(
+    `Cannot run ${operation}: a store that is restricted to a caller's access scope is read-only`,
+  );
 }
 
 /**

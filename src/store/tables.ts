@@ -58,6 +58,11 @@ export function readTables(): Tables {
   );
 }
 
+/** Returns the name under which a Prisma client has a model, such as `template` for `Template`. */
+export function toDelegateName(model: string): string {
+  return model.charAt(0).toLowerCase() + model.slice(1);
+}
+
 /** Returns the metadata of a column. @throws {TypeError} if the model has no such column. */
 export function getColumn(tables: Tables, model: string, name: string): Column {
   const column = tables.get(model)?.columns.get(name);

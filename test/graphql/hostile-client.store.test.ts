@@ -133,3 +133,15 @@ test.each([
   const { errors } = await hub.query(document, { after });
   expect(errors).toMatchObject([{ extensions: { code: 'BAD_USER_INPUT' } }]);
 });
+
+test.each(['__proto__', 'constructor', 'toJSON'])(
+  'the alias %s is an ordinary key of the response',
+  async (alias) => {
+    const response = await fetch(`${hub.url}/graphql`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ query: `{ ${alias}: stats { ${alias}: __typename } }` }),
+    });
+    expect(await response.text()).toBe(`{"data":{"${alias}":{"${alias}":"Stats"}}}`);
+  },
+);

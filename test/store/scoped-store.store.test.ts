@@ -70,3 +70,9 @@ test('a cluster-scoped store returns no rows from administrator-only tables', as
   expect(await prisma.auditEvent.findMany()).toEqual([]);
   expect(await prisma.auditEvent.count()).toBe(0);
 });
+
+test('a scoped store refuses writes, and gives no client without the scope', async () => {
+  await expect(prisma.template.deleteMany()).rejects.toThrow(/deleteMany: .* is read-only/);
+  expect(() => prisma.$transaction((database) => database.template.count())).toThrow(/is read-only/);
+  expect(() => prisma.$extends({})).toThrow(/is read-only/);
+});

@@ -1,4 +1,10 @@
-import { execute, type DocumentNode, type ExecutionResult, type GraphQLSchema } from 'graphql';
+import {
+  execute,
+  type DocumentNode,
+  type ExecutionArgs,
+  type ExecutionResult,
+  type GraphQLSchema,
+} from 'graphql';
 import { createYoga, type Plugin, type YogaServerInstance, type YogaServerOptions } from 'graphql-yoga';
 import type { GraphqlContext } from '../context.ts';
 import { createDocumentCache, useDocumentRules } from './documents.ts';
@@ -60,7 +66,16 @@ export function createGraphqlYoga(options: YogaOptions): Yoga {
 
 /** Executes with graphql-js rather than Yoga's fork of it, whose error messages `redactErrorMessage` does not know. */
 function useGraphqlJs(): YogaPlugin {
-  return { onExecute: ({ setExecuteFn }) => setExecuteFn(execute) };
+  return { onExecute: ({ setExecuteFn }) => setExecuteFn(executeIntoPlainObjects) };
+}
+
+/**
+ * By default, the objects of a result have no prototype, which makes them five times slower to serialize. Only the
+ * alias `__proto__` needs that, because a plain object would take it for its prototype.
+ */
+function executeIntoPlainObjects(args: ExecutionArgs): ReturnType<typeof execute> {
+  const mayNamePrototype = args.document.loc?.source.body.includes('__proto__') ?? true;
+  return execute(mayNamePrototype ? args : { ...args, createResultMap: () => ({}) });
 }
 
 export interface DocumentRequest {

@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../prisma/types.ts';
 import type { Store } from '../../store/store.ts';
+import { toDelegateName } from '../../store/tables.ts';
 
 /** A Prisma `where` argument whose column names are known only at run time. */
 export type Condition = object;
@@ -32,5 +33,5 @@ interface Delegate<Row> {
 
 /** Returns the Prisma delegate of a model, such as `prisma.template` for `Template`. */
 export function getDelegate<Row>({ prisma }: Store, model: Prisma.ModelName): Delegate<Row> {
-  return Reflect.get(prisma, model.charAt(0).toLowerCase() + model.slice(1));
+  return Reflect.get(prisma, toDelegateName(model));
 }
