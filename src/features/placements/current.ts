@@ -11,6 +11,7 @@ import type { FeedEntryKind } from '../../store/change-feed.ts';
 import { chunk } from '../../store/chunk.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
 import type { Store } from '../../store/store.ts';
+import { createTemplateReader, listChangedTemplateIds } from './changed-templates.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
 import { avoidAliases } from './names.ts';
 import type { NameParts } from './policy/replica-name.ts';
@@ -148,7 +149,16 @@ async function refresh(
   const shared = await readCatalog(prisma, now, databaseId);
   const isSameCatalog =
     shared.revision === cached?.revision && isDeepStrictEqual(shared.catalog, cached.catalog);
-  const changedIds = new Set(changed?.map(({ clusterId }) => clusterId));
+  const templateIds = listChangedTemplateIds(changed ?? []);
+  const earlier =
+    (changed && cached?.evaluation.clusters.flatMap((cluster) => snapshots.get(cluster) ?? [])) ?? [];
+  const readTemplates = createTemplateReader(store, { earlier, ids: templateIds, cursor });
+  // The entry of a template that has moved names only its new cluster.
+  const holders = earlier.filter(({ templates }) => templates.some(({ id }) => templateIds.has(id)));
+  const changedIds = new Set([
+    ...(changed ?? []).map(({ clusterId }) => clusterId),
+    ...holders.map(({ id }) => id),
+  ]);
   const valid =
     isSameCatalog && changed
       ? cached.evaluation.clusters.filter((cluster) => !changedIds.has(cluster.id) && !isExpired(cluster))
@@ -161,7 +171,9 @@ async function refresh(
     const catalog = { ...shared.catalog, links };
     for await (const batch of inTurns(chunk(staleIds, clustersPerSnapshot))) {
       if (abandoned.has(prisma)) throw new ShutdownError();
-      for await (const snapshot of inTurns(await readClusterSnapshots(prisma, batch, databaseId, now))) {
+      for await (const snapshot of inTurns(
+        await readClusterSnapshots(prisma, batch, { databaseId, now, readTemplates }),
+      )) {
         const cluster = evaluateCluster(snapshot, catalog);
         snapshots.set(cluster, snapshot);
         clusters.set(snapshot.id, cluster);

@@ -282,12 +282,27 @@ function listPromotedBuilds(family: { channels: FamilyChannel[]; versions: Famil
   });
 }
 
+/** Reads the templates of some clusters, or only those of them with certain IDs. */
+export async function readSnapshotTemplates(
+  prisma: Database,
+  clusterIds: readonly string[],
+  ids?: number[],
+): Promise<SnapshotTemplate[]> {
+  const rows = await prisma.template.findMany({
+    where: { clusterId: { in: [...clusterIds] }, id: ids && { in: ids }, state: { not: 'MISSING' } },
+    select: templateColumns,
+  });
+  // V8 keeps Prisma's wide rows as hash tables. The rules read and copy a copy several times faster.
+  return rows.map((row) => ({ ...row }));
+}
+
+export type TemplateReader = (clusterIds: readonly string[]) => Promise<SnapshotTemplate[]>;
+
 /** Reads the state of some clusters at `now` (epoch milliseconds). Clusters that do not exist are omitted. */
 export async function readClusterSnapshots(
   prisma: Database,
   clusterIds: readonly string[],
-  databaseId: string,
-  now: number,
+  { databaseId, now, readTemplates }: { databaseId: string; now: number; readTemplates?: TemplateReader },
 ): Promise<ClusterSnapshot[]> {
   const where = { clusterId: { in: [...clusterIds] } };
   // Steps are read before the templates, so that a copy that finishes in between is not taken for a missing one.
@@ -312,10 +327,7 @@ export async function readClusterSnapshots(
       runs: { where: { kind: 'REPLICATION', status: 'RUNNING' }, select: { id: true } },
     },
   });
-  const rows = await prisma.template.findMany({
-    where: { ...where, state: { not: 'MISSING' } },
-    select: templateColumns,
-  });
+  const rows = await (readTemplates?.(clusterIds) ?? readSnapshotTemplates(prisma, clusterIds));
   const templates = Map.groupBy(rows, ({ clusterId }) => clusterId);
   // A query of its own saves loading these columns for the replicas, which are most of the rows.
   const profiled = Map.groupBy(await readProfiledRows(prisma, clusterIds, now), ({ clusterId }) => clusterId);

@@ -55,7 +55,6 @@ export {
   type ScanFeatures,
   type ScanListener,
 } from './runtime.ts';
-export { digestPlan } from './confirmed-requests.ts';
 export { followOwnDelivery } from './deliveries.ts';
 export { readStoredCluster } from './plan-input.ts';
 export { createReplicationRunHandler } from './run.ts';

@@ -227,7 +227,10 @@ test('the evaluation is current after each event, and does not depend on their o
       for (const apply of shuffle(listEvents(world))) {
         await apply();
         const { catalog } = await readCatalog(store.prisma, clock.now(), databaseId);
-        const snapshots = await readClusterSnapshots(store.prisma, [clusterId], databaseId, clock.now());
+        const snapshots = await readClusterSnapshots(store.prisma, [clusterId], {
+          databaseId,
+          now: clock.now(),
+        });
         const clusters = snapshots.map((snapshot) => evaluateCluster(snapshot, catalog));
         expect(await read()).toEqual({ ...catalog, clusters });
       }

@@ -1,10 +1,14 @@
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { readEvaluation } from '../../../src/features/placements/current.ts';
+import { createTemplateReader } from '../../../src/features/placements/changed-templates.ts';
+import { readClusterState, readEvaluation } from '../../../src/features/placements/current.ts';
 import { listPlacements } from '../../../src/features/placements/placement-lists.ts';
+import { readSnapshotTemplates } from '../../../src/features/placements/snapshot.ts';
 import { updateRunTotals } from '../../../src/jobs/progress.ts';
 import type { AccessScope } from '../../../src/store/access-scope.ts';
 import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { propertyRuns } from '../../support/property-runs.ts';
 
 test('the shared evaluation gives a teacher no placements, and a restricted caller only its own', async () => {
   const { store, remove } = await openTemporaryStore();
@@ -76,4 +80,62 @@ test('any other write to a step or run discards the evaluation', async () => {
     await write();
     expect(await evaluate(), name).not.toBe(before);
   }
+});
+
+async function openWithClusters() {
+  const { store, remove } = await openTemporaryStore();
+  onTestFinished(remove);
+  for (const id of ['a', 'b']) await store.prisma.cluster.create({ data: { id, name: id, host: id } });
+  return { store, clock: { now: () => 0 } };
+}
+
+/** A write to the template with a VMID. Without columns, the template is deleted. */
+const templateWrite = fc.record({
+  vmid: fc.integer({ min: 100, max: 104 }),
+  columns: fc.option(
+    fc.record({
+      clusterId: fc.constantFrom('a', 'b', null),
+      name: fc.constantFrom('debian', 'ubuntu'),
+      state: fc.constantFrom('PRESENT', 'MISSING'),
+    }),
+  ),
+});
+
+test('an evaluation has the stored templates, whichever were written since the last one', async () => {
+  const context = await openWithClusters();
+  const { prisma } = context.store;
+  const property = fc.asyncProperty(fc.array(templateWrite, { maxLength: 3 }), async (writes) => {
+    for (const { vmid, columns } of writes) {
+      const where = { id: vmid };
+      if (!columns) await prisma.template.deleteMany({ where });
+      else await prisma.template.upsert({ where, update: columns, create: { ...where, vmid, ...columns } });
+    }
+    for (const id of ['a', 'b']) {
+      const { snapshot } = await readClusterState(context, id);
+      expect(new Set(snapshot.templates)).toEqual(new Set(await readSnapshotTemplates(prisma, [id])));
+    }
+  });
+  await fc.assert(property, { numRuns: propertyRuns(40), endOnFailure: true });
+});
+
+test('an evaluation does not read an unchanged template again', async () => {
+  const context = await openWithClusters();
+  const add = (vmid: number) =>
+    context.store.prisma.template.create({ data: { clusterId: 'a', vmid, name: 'a' } });
+  await add(100);
+  const [before] = (await readClusterState(context, 'a')).snapshot.templates;
+  await add(101);
+  const { templates } = (await readClusterState(context, 'a')).snapshot;
+  expect(templates).toHaveLength(2);
+  expect(templates).toContain(before);
+});
+
+test('a template that is written during an evaluation is not overlooked', async () => {
+  const context = await openWithClusters();
+  const { store } = context;
+  const { snapshot } = await readClusterState(context, 'a');
+  const cursor = await store.changes.findEnd();
+  const readTemplates = createTemplateReader(store, { earlier: [snapshot], ids: new Set(), cursor });
+  await store.prisma.template.create({ data: { clusterId: 'a', vmid: 100, name: 'debian' } });
+  expect(await readTemplates(['a'])).toMatchObject([{ vmid: 100 }]);
 });

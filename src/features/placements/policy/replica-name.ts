@@ -10,6 +10,9 @@ export interface NameParts {
 
 const maxNameLength = 63;
 
+/** Matches most of the names that are valid as they are. An evaluation derives a name for every replica. */
+const plainName = /^[A-Za-z0-9]+(?:[-.][A-Za-z0-9]+)*$/;
+
 /**
  * Expands a pattern such as `<name>-replica` to a valid guest name. If the result exceeds 63 characters, the
  * source name is truncated first, to preserve the rest of the pattern.
@@ -40,6 +43,7 @@ export function formatReplicaName(pattern: string, { name, node, vmid }: NamePar
  * @see The format `dns-name` in pve-common, `src/PVE/JSONSchema.pm`
  */
 export function sanitizeGuestName(name: string): string {
+  if (plainName.test(name)) return name;
   return name
     .normalize('NFKD')
     .replace(/\p{M}/gu, '')
