@@ -3,10 +3,10 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/types.ts';
-import { HubError } from '../lib/hub-error.ts';
+import { describeError, HubError } from '../lib/hub-error.ts';
 import { locatePackageFile } from '../lib/package-files.ts';
 import type { DatabaseLocation } from './database-url.ts';
-import { DatabaseError } from './errors.ts';
+import { DatabaseError, readErrorCode } from './errors.ts';
 
 /** A migration from `prisma/<provider>/migrations/<name>/migration.sql`. */
 export interface Migration {
@@ -37,6 +37,19 @@ export interface MigrationOptions {
 
 /** Thrown when the database schema is incompatible with this version of Template Hub. */
 class MigrationError extends HubError {}
+
+/** The codes with which SQLite and PostgreSQL reject a statement or its data. A lack of privileges is 42501. */
+const rejectionCodes = /^(?:SQLITE_(?:ERROR|CONSTRAINT|MISMATCH)|2[23B]|42(?!501))/;
+
+/** Explains a migration that the database has rejected. Other errors, such as a full disk, are returned unchanged. */
+export function explainMigrationError({ name }: Migration, error: unknown): unknown {
+  if (!rejectionCodes.test(readErrorCode(error))) return error;
+  return new MigrationError(
+    'MIGRATION_FAILED',
+    `Database migration ${name} failed: ${describeError(error)}.\nThe database is unchanged. Keep using the previous version of Template Hub, and report this error.`,
+    { cause: error },
+  );
+}
 
 /** SQL that creates the migration history table in the format that `prisma migrate` expects. */
 export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (

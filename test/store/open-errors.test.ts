@@ -14,6 +14,8 @@ import { inspect } from 'node:util';
 import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { explainPostgresqlError, explainSqliteError } from '../../src/store/errors.ts';
+import { explainMigrationError } from '../../src/store/migrations.ts';
+import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore } from '../../src/store/store.ts';
 
 let folder: string;
@@ -103,6 +105,18 @@ describe('openStore on SQLite', () => {
     expect(error.message).toMatch(/^The database \/data\/hub\.db cannot be opened: /);
   });
 
+  it.each([
+    ['a missing table', 'DROP TABLE gone', 'no such table: gone'],
+    ['a constraint', 'CREATE TABLE a (b NOT NULL); INSERT INTO a VALUES (NULL)', 'NOT NULL constraint'],
+  ])('names the migration that fails because of %s', (name, sql, reason) => {
+    expect(() => migrateSqlite(join(folder, `${name}.db`), [{ name: '2_next', sql, checksum: '' }])).toThrow(
+      expect.objectContaining({
+        code: 'MIGRATION_FAILED',
+        message: expect.stringContaining(`Database migration 2_next failed: ${reason}`),
+      }),
+    );
+  });
+
   it('does not create a missing database if mustExist is set', async () => {
     const message = expect.stringMatching(
       /^The database .*missing\.db does not exist\.\n[^]*template-hub scan/,
@@ -113,6 +127,17 @@ describe('openStore on SQLite', () => {
 });
 
 describe('openStore on PostgreSQL', () => {
+  it.each([
+    ['42P01', 'MIGRATION_FAILED'],
+    ['23505', 'MIGRATION_FAILED'],
+    ['42501', 'DATABASE_PERMISSION_DENIED'],
+    ['57P01', 'DATABASE_UNREACHABLE'],
+  ])('reports the error %s of a migration as %s', (code, expected) => {
+    const cause = Object.assign(new Error('no'), { code });
+    const error = explainMigrationError({ name: '2_next', sql: '', checksum: '' }, cause);
+    expect(explainPostgresqlError('postgresql://u@db/x', error).code).toBe(expected);
+  });
+
   it('reports a refused connection without revealing the password', async () => {
     for (const host of ['127.0.0.1', 'localhost']) {
       const error = await fail(`postgresql://hub:hunter2@${host}:1/lab`);

@@ -5,6 +5,7 @@ import type { Database } from '../database.ts';
 import {
   appliedMigrationsSchema,
   createMigrationsTableSql,
+  explainMigrationError,
   noticesSchema,
   selectAppliedMigrationsSql,
   selectPendingMigrations,
@@ -88,8 +89,12 @@ async function connect(url: string, signal: AbortSignal | undefined): Promise<pg
 
 /** Applies and records a migration, and returns its notices. */
 async function applyMigration(client: pg.Client, migration: Migration): Promise<string[]> {
-  const notices = migration.noticesSql ? (await client.query(migration.noticesSql)).rows : [];
-  await client.query(migration.sql);
+  const run = (sql: string) =>
+    client.query(sql).catch((error: unknown) => {
+      throw explainMigrationError(migration, error);
+    });
+  const notices = migration.noticesSql ? (await run(migration.noticesSql)).rows : [];
+  await run(migration.sql);
   await client.query(
     `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
      VALUES ($1, $2, $3, CURRENT_TIMESTAMP, 1)`,

@@ -7,6 +7,7 @@ import { DatabaseError } from '../errors.ts';
 import {
   appliedMigrationsSchema,
   createMigrationsTableSql,
+  explainMigrationError,
   noticesSchema,
   selectAppliedMigrationsSql,
   selectPendingMigrations,
@@ -61,9 +62,7 @@ function applyPending(
     );
     if (pending.length > 0) dropChangeTracking(database);
     for (const migration of pending) {
-      if (migration.noticesSql)
-        notices.push(...noticesSchema.parse(database.prepare(migration.noticesSql).all()));
-      database.exec(migration.sql);
+      notices.push(...runMigration(database, migration));
       recordMigration.run(randomUUID(), migration.checksum, migration.name);
     }
     installWriteCounters(database);
@@ -74,6 +73,17 @@ function applyPending(
   const names = apply.immediate();
   for (const notice of notices) warn?.(notice);
   return names;
+}
+
+/** Runs a migration, and returns its notices. */
+function runMigration(database: Database.Database, migration: Migration): string[] {
+  try {
+    const notices = migration.noticesSql ? database.prepare(migration.noticesSql).all() : [];
+    database.exec(migration.sql);
+    return noticesSchema.parse(notices);
+  } catch (error) {
+    throw explainMigrationError(migration, error);
+  }
 }
 
 /** Copies the committed state. The caller holds the write lock, so no other process can upgrade the file meanwhile. */
