@@ -44,7 +44,7 @@ function buildSites() {
   };
 }
 
-test('a server with a built family, a link, a class and blocked copies lists no volumes for an hour', async () => {
+test('a server with a built family, a link, a class and blocked copies lists no whole storage for an hour', async () => {
   let paths: string[] = [];
   const lab = await openBuildLab({
     ...buildSites(),
@@ -77,10 +77,12 @@ test('a server with a built family, a link, a class and blocked copies lists no 
 
   paths = [];
   await wait(52);
-  expect(select('/content')).toEqual([]);
+  // Periodic scans probe the disks of each original, by its VMID.
+  const selectListings = () => select('/content').filter((path) => !path.includes('vmid='));
+  expect(selectListings()).toEqual([]);
   expect(select('/9000/config').length).toBeGreaterThanOrEqual(5);
   await wait(10);
-  expect(select('/content')).not.toEqual([]);
+  expect(selectListings()).not.toEqual([]);
 });
 
 /** Version 9000 is due for removal. The volumes of its successor, 9001, were listed a minute ago. */

@@ -104,14 +104,14 @@ const cloneCloudImage: Workflow = {
 
 const replaceDisk: Workflow = {
   title: "replace the original's disk with one of the same size",
-  needsSimulatorFor: 'two simulated hours',
+  needsSimulatorFor: 'two periodic scans',
   async run(admin) {
     const template = await admin.make({ name });
     await admin.expectServed();
     for (const _ of twice) {
       await admin.replaceDisk(template);
-      // The configuration is the same as before, so only the hourly check of the storage shows the new disk.
-      await admin.lab.skip(60 * minute);
+      // The configuration is the same as before, so only the next periodic scan finds the new disk.
+      await admin.lab.skip(5 * minute);
       await admin.expectServed();
       for (const node of admin.lab.nodes) {
         const { options } = await getGuestConfig(admin.lab.client, await admin.resolve(name, node));

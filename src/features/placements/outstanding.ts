@@ -15,8 +15,8 @@ import { findFailure, findRetryTime, isAwaitingRetry, type FailedAttempt } from 
 export interface OutstandingWork {
   readonly target: WorkTarget;
   /**
-   * Identifies the state from which the work arises. It changes if the original is edited or moved, or if an alias
-   * moves. A change restarts the debounce and resets the repetition backoff (see `run-start.ts`).
+   * Identifies the state from which the work arises. It changes if the original is edited, written to or moved, or if
+   * an alias moves. A change restarts the debounce and resets the repetition backoff (see `run-start.ts`).
    */
   readonly fingerprint: string;
   /** The row ID of the outdated or damaged copy, if any. A change resets the repetition backoff, but not the debounce. */
@@ -54,8 +54,8 @@ export function listOutstandingWork(
 
 type Source = EvaluatedOriginal | EvaluatedBase;
 
-function fingerprintWork({ id, node, generation, configDigest }: Source) {
-  return JSON.stringify([id, node, generation, configDigest]);
+function fingerprintWork({ id, node, generation, configDigest, reopenedAt }: Source) {
+  return JSON.stringify([id, node, generation, configDigest, reopenedAt]);
 }
 
 /**

@@ -19,6 +19,7 @@ import type { TemplateRow } from '../template-rows.ts';
 import { confirmAbsentGuests, describeIncompleteList } from './absent-guests.ts';
 import { expirePoolChanges, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
+import { expireChangedDisks } from './disk-probes.ts';
 import { readGuests, type GuestReadResult } from './guests.ts';
 import { hasOtherFirewall, type InheritanceRow } from './inheritance.ts';
 import { addIsos } from './isos.ts';
@@ -66,7 +67,7 @@ export interface ObserveOptions {
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each incomplete copy, one for each template
  * that is new, changed or no longer listed, and one for each storage of those templates (see also `stamps.ts`,
- * `inheritance.ts` and `isos.ts`).
+ * `disk-probes.ts`, `inheritance.ts` and `isos.ts`).
  * Lists the guests again if one changes meanwhile (see `repetition.ts`).
  * Occasionally also repeats the reads (see `schedule.ts`) and requests each node's version. An unreachable cluster is
  * reported in the result; the promise rejects only if the scan is aborted.
@@ -170,6 +171,7 @@ async function collectGuests(
   cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
   expireVolumeChecks(cache, { guests: candidates, storages, interval });
+  await expireChangedDisks(options, { guests: candidates, storages, interval });
   const rows = new Map(options.known.map((row) => [row.vmid, row]));
   const readOptions = { client, cache, interval, rows, skipsInheritance: options.skipsInheritance, signal };
   const results = await readGuests(

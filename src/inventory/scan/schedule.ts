@@ -33,6 +33,11 @@ export function isRereadDue(vmid: number, interval: ScanInterval): boolean {
   return includesOffset(interval, (vmid * goldenRatio) % 1);
 }
 
+/** Returns whether a template's disks must be probed: twice as often as `isRereadDue`, so by each periodic scan. */
+export function isProbeDue(vmid: number, { periodMs = rereadPeriodMs, ...scans }: ScanInterval): boolean {
+  return isRereadDue(vmid, { ...scans, periodMs: periodMs / 2 });
+}
+
 /**
  * Returns whether failed volume listings must be retried. All of them are retried together, once per period, so that a
  * hanging storage delays one scan per period instead of every scan.

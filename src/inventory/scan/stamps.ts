@@ -1,6 +1,6 @@
 /**
  * Takes the readings for content stamps (see `stamps/stamp.ts`). They are cached with the configuration, and repeated with
- * the hourly check of the volumes. That costs one request for each node with originals, and one for each of their VM
+ * each check of the volumes. That costs one request for each node with originals, and one for each of their VM
  * disks on ZFS. Copies cost none.
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';

@@ -1,5 +1,6 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readPrivileges } from '../../proxmox/endpoints/access.ts';
+import type { GuestResource, StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { hasVolume, listStorageContent } from '../../proxmox/endpoints/storages.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
@@ -28,10 +29,10 @@ interface VolumeCheck extends VolumeOptions {
   listings: Map<string, Promise<VolumeTimes>>;
 }
 
-interface ExpiryInput {
-  guests: readonly { vmid: number; node: string }[];
+export interface ExpiryInput {
+  guests: readonly GuestResource[];
   /** The active storages of the online nodes. */
-  storages: readonly { node: string; storage: string }[];
+  storages: readonly StorageResource[];
   interval: ScanInterval;
 }
 
@@ -195,7 +196,8 @@ async function isBeingDestroyed(
   return tasks?.some(({ running, type }) => running && isDestruction(type)) ?? false;
 }
 
-const diskContent = { qemu: 'images', lxc: 'rootdir' };
+/** The content type under which a storage lists the disks of each kind of guest. */
+export const diskContent = { qemu: 'images', lxc: 'rootdir' };
 
 function findListableStorage({ node, kind }: ObservedTemplate, disk: Disk, { storages }: VolumeCheck) {
   const storage = storages.find((candidate) => candidate.node === node && candidate.name === disk.storage);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
 import { createTemplateCache, expireCache } from '../../../src/inventory/scan/cache.ts';
 import { observeCluster, type TrackedTemplate } from '../../../src/inventory/scan/scanner.ts';
 import { isRereadDue } from '../../../src/inventory/scan/schedule.ts';
@@ -24,8 +25,8 @@ test.each([undefined, 0, 100 * minute])(
   },
 );
 
-/** Scans once, and then deletes the volume of template 101, which only a listing reveals. */
-async function openLab() {
+/** Scans once, and then deletes the volume of template 101. If that is a replica, only a listing reveals the loss. */
+async function openLab({ isReplica = true } = {}) {
   const { clock, simulator, ...cluster } = simulateCluster();
   const inner = cluster.connect();
   const cache = createTemplateCache();
@@ -35,7 +36,7 @@ async function openLab() {
     ...inner,
     call: async (call) => {
       const { method, path } = call;
-      paths.push(path);
+      paths.push(call.parameters?.['vmid'] === undefined ? path : `${path}?vmid`);
       if (!failing.has(path)) return inner.call(call);
       const failure = { code: 'TIMEOUT', retryable: 'safe' } as const;
       throw new ProxmoxError({ failure, clusterId: 'lab', method, path, serverMessage: 'timeout' });
@@ -47,11 +48,20 @@ async function openLab() {
     const { templates } = await cluster.run(
       observeCluster({ client, clusterId: 'lab', known, cache, clock }),
     );
-    const [reads, listings] = ['/config', '/content'].map((end) =>
+    const [reads, listings, probes] = ['/config', '/content', '/content?vmid'].map((end) =>
       paths.filter((path) => path.endsWith(end)),
     );
-    return { templates, missing: templates[1]?.details?.missingDisks, reads, listings };
+    return { templates, missing: templates[1]?.details?.missingDisks, reads, listings, probes };
   };
+  const marker = {
+    kind: 'replica',
+    vmid: 101,
+    source: 100,
+    generation: '0123456789abcdef',
+    token: '0123abcd',
+  } as const;
+  if (isReplica)
+    await simulator.control({ do: 'set-guest', vmid: 101, config: { description: formatMarker(marker) } });
   const first = await scan();
   const name = first.templates[1]?.details?.disks[0]?.volume?.split(':')[1] ?? '';
   await simulator.control({ do: 'remove-volume', storage: 'san', name });
@@ -71,6 +81,19 @@ test('idle scans take turns to reread configurations, and list volumes only afte
   expect(counts.filter(Boolean)).toEqual(Array(10).fill(1));
   expect(await scan(9)).toMatchObject({ listings: [] });
   expect(await scan()).toMatchObject({ missing: ['scsi0'] });
+});
+
+test('a periodic scan probes the disks of each original by its VMID, and lists only a storage that differs', async () => {
+  const { scan } = await openLab({ isReplica: false });
+  expect(await scan(5)).toMatchObject({ missing: ['scsi0'], listings: ['/nodes/pve2/storage/san/content'] });
+  expect(await scan(5)).toMatchObject({ listings: [], probes: ['/nodes/pve1/storage/local/content?vmid'] });
+});
+
+test('a storage that fails a probe is not probed again until it can be listed', async () => {
+  const { scan, failing } = await openLab();
+  failing.add('/nodes/pve1/storage/local/content');
+  expect((await scan(5)).probes).toHaveLength(1);
+  expect((await scan(5)).probes).toEqual([]);
 });
 
 test.each<[string, (lab: Lab) => unknown]>([

@@ -42,12 +42,23 @@ function replaceDisk(cluster: FollowedCluster, size: string): Promise<void> {
   );
 }
 
-test('a disk that is replaced by one of the same size reaches every node and a link within an hour', async () => {
+test('a disk that is replaced by one of the same size reaches every node and a link after the next periodic scan', async () => {
   const cluster = await openFollowedCluster({ storage: 'zfs', link: { from: 'lab', to: 'edge', token } });
   await replaceDisk(cluster, '64M');
-  await cluster.wait(hour + 10 * minute);
+  await cluster.wait(8 * minute);
   expect(await listImages(cluster, undefined, [...nodes, 'edge1'])).toEqual([...everywhere('new'), 'new']);
   expect(await cluster.readWarnings()).toEqual([]);
+});
+
+test('a disk is not copied while someone keeps writing to it', async () => {
+  const cluster = await open();
+  for (let step = 1; step <= 24; step += 1) {
+    await cluster.change({ do: 'write-data', vmid, image: `part-${step}`, bytes: `${20 + step}M` });
+    await cluster.wait(minute / 2);
+  }
+  expect(cluster.countClones()).toBe(0);
+  await cluster.wait(3 * minute);
+  expect(await listImages(cluster)).toEqual(everywhere('part-24'));
 });
 
 test('a disk that is replaced by a larger one needs no replica on its own node', async () => {
@@ -131,9 +142,11 @@ test('an idle hour reads the tasks and the usage of the original, and nothing of
   const paths = cluster.requests.map(({ path }) =>
     decodeURIComponent(path).replace(/^.*\/nodes\/|\?.*/g, ''),
   );
-  expect(paths.filter((path) => /^pve\d\/tasks$|\/content\//.test(path)).toSorted()).toEqual([
-    `pve1/storage/data/content/data:base-${vmid}-disk-0`,
-    `pve1/storage/data/content/data:base-${vmid}-disk-1`,
-    'pve1/tasks',
-  ]);
+  const reads = paths.filter((path) => /^pve\d\/tasks$|\/content\//.test(path));
+  const counts = [...Map.groupBy(reads, String)].map(([path, { length }]) => [path, length]);
+  expect(Object.fromEntries(counts)).toEqual({
+    [`pve1/storage/data/content/data:base-${vmid}-disk-0`]: 12,
+    [`pve1/storage/data/content/data:base-${vmid}-disk-1`]: 12,
+    'pve1/tasks': 1,
+  });
 });
