@@ -9,6 +9,7 @@
  */
 import type { Node, Storage, Template } from '../../prisma/types.ts';
 import type { Reason } from '../domain/reason.ts';
+import { firstVersionWith, isTooOldToReceive } from '../proxmox/versions.ts';
 import type { Database } from '../store/database.ts';
 import { getBuildKey, type Build } from './revocations.ts';
 import { areShared, hasHostDisk, readCloneStorages } from './shared-storage.ts';
@@ -30,10 +31,12 @@ export function findUnusableReason({ state, integrity, isReplica, isRevoked, all
   return state === 'OUTDATED' && isReplica && !allowOutdated ? state : undefined;
 }
 
+type NodeVersion = Pick<Node, 'name'> & Partial<Pick<Node, 'version'>>;
+
 /** What the last scan found of a cluster's quorum, nodes and storages. Whatever is unknown is assumed to work. */
 export interface Availability {
   readonly quorate: boolean | null;
-  readonly nodes: readonly Pick<Node, 'name' | 'state'>[];
+  readonly nodes: readonly (NodeVersion & Pick<Node, 'state'>)[];
   /** Includes the storages that Proxmox no longer lists, which are neither enabled nor active. */
   readonly storages: readonly Pick<Storage, 'node' | 'name' | 'shared' | 'active' | 'enabled'>[];
 }
@@ -42,7 +45,7 @@ export interface Availability {
 export type TemplateLocation = Pick<Template, 'node' | 'storageNames' | 'cloneStorageNames'>;
 
 export type CloneBlocker = Reason<
-  'NO_QUORUM' | 'NODE_OFFLINE' | 'HOST_DISK' | 'NOT_SHARED' | 'STORAGE_INACTIVE'
+  'NO_QUORUM' | 'NODE_OFFLINE' | 'HOST_DISK' | 'NOT_SHARED' | 'STORAGE_INACTIVE' | 'NODE_TOO_OLD'
 >;
 
 /**
@@ -70,11 +73,27 @@ export function findCloneBlocker(
   const inactive = listInactiveStorages(availability).find(
     ({ node, name }) => involved.includes(node) && names.includes(name),
   );
-  if (!inactive) return undefined;
+  const [from, to] = [template.node, target].map((node) => nodes.find(({ name }) => name === node));
+  if (!inactive) return from && to && findOldNodeBlocker(from, to);
   return {
     code: 'STORAGE_INACTIVE',
     message: `Storage ${inactive.name} is not active on node ${inactive.node}`,
   };
+}
+
+/**
+ * Returns a blocker if Proxmox refuses to clone or migrate a new guest from one node to another, in the same cluster or
+ * not, because the target would drop the guest's identity. The opposite direction works. An unknown version blocks nothing.
+ *
+ * @see `assert_node_supports_identity` in pve-guest-common, and `$WS_TUNNEL_VERSION` in qemu-server and pve-container
+ */
+export function findOldNodeBlocker(
+  source: NodeVersion,
+  target: NodeVersion,
+): Reason<'NODE_TOO_OLD'> | undefined {
+  if (!isTooOldToReceive(target.version, source.version)) return undefined;
+  const message = `Node ${target.name} runs Proxmox VE ${target.version}, which is too old to receive guests from node ${source.name} (${source.version}). Upgrade the target node ${target.name} to ${firstVersionWith.guestIdentity} or newer`;
+  return { code: 'NODE_TOO_OLD', message };
 }
 
 /** Returns whether a template is on the node `target` or on shared storage that it has, regardless of outages. */
@@ -98,7 +117,7 @@ export function listInactiveStorages({ nodes, storages }: Availability): Availab
 /** Selects a cluster's `Availability`. */
 export const availabilityColumns = {
   quorate: true,
-  nodes: { select: { name: true, state: true } },
+  nodes: { select: { name: true, state: true, version: true } },
   storages: { select: { node: true, name: true, shared: true, active: true, enabled: true } },
 } as const;
 

@@ -56,6 +56,13 @@ export function hasBehavior(version: string, behavior: Behavior): boolean {
   return !isOlderVersion(version, firstVersionWith[behavior]);
 }
 
+/** Returns whether a node refuses to send guests to another (see `guestIdentity`). An unknown version refuses nothing. */
+export function isTooOldToReceive(target?: string | null, source?: string | null): boolean {
+  return Boolean(
+    target && source && hasBehavior(source, 'guestIdentity') && !hasBehavior(target, 'guestIdentity'),
+  );
+}
+
 /** Returns whether a version is newer than any that we tested. */
 export function isUntested(version: string): boolean {
   return isOlderVersion(newestTestedVersion, version);

@@ -118,6 +118,7 @@ export const feedTriggers: readonly FeedTrigger[] = [
         'status',
         'quorate',
         'file_policy',
+        'trust',
         'namesakes',
         'used_aliases',
         'due_work',
@@ -125,7 +126,12 @@ export const feedTriggers: readonly FeedTrigger[] = [
       ],
     },
   },
-  { kind: 'Placements', table: 'nodes', ...keyedByCluster, columns: { only: ['state', 'last_error_code'] } },
+  {
+    kind: 'Placements',
+    table: 'nodes',
+    ...keyedByCluster,
+    columns: { only: ['state', 'version', 'last_error_code'] },
+  },
   {
     kind: 'Placements',
     table: 'storages',

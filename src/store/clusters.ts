@@ -28,7 +28,11 @@ export async function readTrustRule(
   id: string,
 ): Promise<TrustRule | undefined> {
   const row = await cluster.findUniqueOrThrow({ where: { id }, select: { trust: true } });
-  return row.trust ? trustRuleSchema.parse(JSON.parse(row.trust)) : undefined;
+  return parseTrustRule(row.trust);
+}
+
+export function parseTrustRule(json: string | null): TrustRule | undefined {
+  return json ? trustRuleSchema.parse(JSON.parse(json)) : undefined;
 }
 
 function serializeTrustRule(rule: TrustRule | undefined): string | null {

@@ -168,3 +168,18 @@ test('a repeated recovery under a new VMID makes no second original, and asks fo
   });
   expect(lab.findVmids(/^base-1$/)).toEqual(originals);
 });
+
+test.each([
+  [undefined, true],
+  [{ vmidRanges: [{ first: 9000, last: 9001 }] }, false],
+])('with the trust rule %j, status offers to delete a damaged original first: %s', async (trust, deletes) => {
+  const lab = await openNextIdLab({ nextId: 'enforce=1,unique=1' });
+  lab.configure({ trust });
+  await lab.run();
+  await lab.apply({ do: 'remove-volume', storage: 'local-lvm', node: 'pve1', name: 'base-9000-disk-0' });
+  await lab.hub('scan');
+  const { stdout } = await lab.hub('status');
+  expect(stdout).toContain('template recover base-1');
+  expect(stdout.includes('qm destroy 9000')).toBe(deletes);
+  expect((await lab.hub('template', 'recover', 'base-1', '--yes')).code).toBe(deletes ? 0 : 1);
+});

@@ -2,6 +2,8 @@ import { expect, test } from 'vitest';
 import { findCloneBlocker, type Availability, type TemplateLocation } from '../../src/inventory/cloneable.ts';
 
 interface Situation {
+  /** The node that has not been upgraded. */
+  old?: string;
   readonly quorate?: boolean | null;
   /** The nodes that are not online. */
   readonly states?: Readonly<Record<string, 'OFFLINE' | 'UNKNOWN'>>;
@@ -10,11 +12,15 @@ interface Situation {
   readonly disabled?: string;
 }
 
-function describeCluster({ quorate = true, states = {}, inactive, disabled }: Situation): Availability {
+function describeCluster({ quorate = true, states = {}, inactive, disabled, old }: Situation): Availability {
   const nodes = ['a', 'b', 'c'];
   return {
     quorate,
-    nodes: nodes.map((name) => ({ name, state: states[name] ?? 'ONLINE' })),
+    nodes: nodes.map((name) => ({
+      name,
+      state: states[name] ?? 'ONLINE',
+      version: name === old ? '9.2.11' : '9.3.1',
+    })),
     storages: nodes.flatMap((node) =>
       ['lvm', 'nas'].map((name) => {
         const key = `${node} ${name}`;
@@ -38,6 +44,8 @@ test.each<[string, TemplateLocation, target: string, Situation, code: string | u
   ['shared disks and a local ISO', withLocalIso, 'b', {}, 'NOT_SHARED'],
   ['a target without the shared storage', shared, 'b', { disabled: 'b nas' }, 'NOT_SHARED'],
   ['a disk of the host', withHostDisk, 'a', {}, 'HOST_DISK'],
+  ['a target that is too old', shared, 'b', { old: 'b' }, 'NODE_TOO_OLD'],
+  ['an old host of a shared template', shared, 'b', { old: 'a' }, undefined],
   ['no quorum', local, 'a', { quorate: false }, 'NO_QUORUM'],
   ['an unknown quorum', local, 'a', { quorate: null }, undefined],
   ['an offline node', local, 'a', { states: { a: 'OFFLINE' }, inactive: 'a lvm' }, 'NODE_OFFLINE'],

@@ -51,6 +51,11 @@ export function describeBases(
 ): BaseFacts[] {
   const rows = templates.filter((row) => row.clusterId === clusterId && row.state !== 'MISSING');
   const nodes = availability.nodes.map(({ name }) => name);
+  const reaches = (row: TemplateRow, node: string) => {
+    const blocker = findCloneBlocker(row, node, availability);
+    // A plan reads the nodes' versions itself, and skips those that are too old (`plan/old-nodes.ts`).
+    return blocker === undefined || blocker.code === 'NODE_TOO_OLD';
+  };
   return rows.flatMap((row) => {
     const base = findMatchingBase(row, rows);
     const isUsable = base ? !row.isBaseCopy || row.integrity === 'VERIFIED' : isKeptCopy(row);
@@ -64,10 +69,7 @@ export function describeBases(
       generation: row.generation ?? undefined,
       image,
       // The standing order gives the node of a stale base a copy, so that all students get the same disk.
-      reach:
-        row.replicate && row.hasStaleBase
-          ? []
-          : nodes.filter((node) => !findCloneBlocker(row, node, availability)),
+      reach: row.replicate && row.hasStaleBase ? [] : nodes.filter((node) => reaches(row, node)),
       copiedAt: row.copiedAt?.getTime(),
       // A copy stays for the clients that clone it.
       removable: step !== undefined && !row.isBaseCopy && image.kind !== 'BASE',

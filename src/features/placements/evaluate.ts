@@ -81,6 +81,7 @@ export interface ClusterEvaluation
       ClusterSnapshot,
       | 'id'
       | 'policy'
+      | 'trust'
       | 'isAvailable'
       | 'nodes'
       | 'isReplicating'
@@ -187,16 +188,16 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
   const yields = findYieldingCopies(sharedNames, originals);
   const names = evaluateNames(cluster, catalog, { aliases, originals, updating: keepingNames, ...yields });
   const orphans = templates.filter(({ state, isClassTemplate }) => state === 'ORPHANED' && !isClassTemplate);
-  const storageNames = [
-    ...new Set(cluster.storages.flatMap(({ name, enabled }) => (enabled ? name : []))),
-  ].sort();
-  const staging = cluster.storages.find(({ name, enabled }) => enabled && name === stagingStorage);
+  const enabledStorages = cluster.storages.filter(({ enabled }) => enabled);
+  const storageNames = [...new Set(enabledStorages.map(({ name }) => name))].sort();
+  const staging = enabledStorages.find(({ name }) => name === stagingStorage);
   return {
     id,
     storageNames,
     stagingContent: staging && splitNames(staging.content ?? ''),
     inactiveStorages: listInactiveStorages(cluster).filter((storage) => holdsTemplates(storage, cluster)),
     policy,
+    trust: cluster.trust,
     isAvailable: cluster.isAvailable,
     nodes,
     isReplicating: cluster.isReplicating,

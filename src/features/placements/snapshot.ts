@@ -14,12 +14,14 @@ import type {
 } from '../../../prisma/types.ts';
 import { listHomeClusters } from '../../domain/alias-scope.ts';
 import { getTemplateRole, roleColumns, whereRole } from '../../domain/template-role.ts';
+import type { TrustRule } from '../../domain/trust.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { getBuildKey, isRevoked } from '../../inventory/revocations.ts';
 import { isWaitingSince, waitingPeriodMs } from '../../inventory/waiting-period.ts';
 import { parseJson } from '../../lib/json.ts';
+import { parseTrustRule } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { findAbandonedBuilds, type AbandonedBuild } from './abandoned.ts';
 import { aliasRulesSchema, latestChannel, listAliases } from './aliases/alias.ts';
@@ -131,12 +133,13 @@ const templateColumns = {
 /** A template that is not missing. */
 export type SnapshotTemplate = Pick<Template, keyof typeof templateColumns>;
 
-export type SnapshotNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
+export type SnapshotNode = Availability['nodes'][number] & Pick<Node, 'lastErrorCode' | 'lastErrorMessage'>;
 
 /** The state of one cluster. Its lists may be in any order. */
 export interface ClusterSnapshot extends OpenSteps, Availability, UpcomingWork {
   readonly id: string;
   readonly policy: ReplicationPolicy;
+  readonly trust?: TrustRule;
   /** False if the last scan found the cluster unreachable or without quorum. */
   readonly isAvailable: boolean;
   readonly nodes: readonly SnapshotNode[];
@@ -315,12 +318,13 @@ export async function readClusterSnapshots(
       quorate: true,
       firstScanAt: true,
       filePolicy: true,
+      trust: true,
       namesakes: true,
       usedAliases: true,
       paused: true,
       dueWork: true,
       policy: true,
-      nodes: { select: { name: true, state: true, lastErrorCode: true, lastErrorMessage: true } },
+      nodes: { select: { ...availabilityColumns.nodes.select, lastErrorCode: true, lastErrorMessage: true } },
       storages: { select: { ...availabilityColumns.storages.select, content: true } },
       planBlockers: true,
       appliedTags: { select: { vmid: true, generation: true } },
@@ -339,6 +343,7 @@ export async function readClusterSnapshots(
     nodes,
     storages,
     policy: choosePolicy(cluster),
+    trust: parseTrustRule(cluster.trust),
     isAvailable: cluster.status !== 'UNREACHABLE' && quorate !== false,
     templates: templates.get(id) ?? [],
     baseOrders,

@@ -2,9 +2,11 @@
 import { createProblem } from '../../domain/problem.ts';
 import { describeRecovery, unrecoveredSettings } from '../../domain/recovery.ts';
 import { mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
+import { isTrusted } from '../../domain/trust.ts';
 import { isUnchangedCopy } from '../../inventory/images.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
+import { hasBehavior } from '../../proxmox/versions.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';
 import { findRecoveryBlocker } from '../replication/index.ts';
@@ -71,8 +73,21 @@ export function suggestRecovery(
     isReused && `It needs another VMID, because ${holder.name} has ${formerVmid}`,
   );
   if (!occupant) return { label: 'Recover', caution, steps: [recovery] };
+  if (!setAside && mayLackVmid(image, cluster)) {
+    const check = `If ${formatGuest(occupant)} must be deleted first, the recovery says so and changes nothing`;
+    return { label: 'Recover', caution: addSentence(caution, check), steps: [recovery] };
+  }
   const label = `Delete ${formatGuest(occupant)}, and recover the original from a copy`;
   return { caution, ...(setAside?.(recovery) ?? createDeleteRemedy(label, [occupant], recovery)) };
+}
+
+/**
+ * Returns whether the datacenter option `next-id` could leave no trusted VMID for a recovery. Only the recovery itself
+ * reads that option (see `replaceForbiddenVmid`), so no remedy may delete a template before it.
+ */
+function mayLackVmid({ original: { pool } }: KeptImage, { nodes, trust }: ClusterEvaluation): boolean {
+  const canForbid = nodes.some(({ version }) => version && hasBehavior(version, 'nextIdFlags'));
+  return canForbid && !isTrusted(trust, { vmid: 0, pool });
 }
 
 /** Says how to recover an original that has lost a disk, or returns undefined if no replica allows that. */

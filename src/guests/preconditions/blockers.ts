@@ -1,5 +1,6 @@
 /** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import type { Reason } from '../../domain/reason.ts';
+import { findOldNodeBlocker } from '../../inventory/cloneable.ts';
 import {
   isEnforced,
   lacksBridge,
@@ -12,7 +13,6 @@ import { isOlderVersion } from '../../lib/compare.ts';
 import { lacksKvm } from '../../proxmox/endpoints/nodes.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import { firstVersionWith, hasBehavior } from '../../proxmox/versions.ts';
 import type { DiskRequest, StorageMap } from './storage.ts';
 
 /**
@@ -86,18 +86,10 @@ interface VersionedNode {
   facts: Pick<ClusterFacts, 'versions'> | undefined;
 }
 
-/**
- * Returns a blocker if Proxmox refuses to clone or migrate a new guest from one node to another, in the same cluster or
- * not, because the target would drop the guest's identity. The opposite direction works. An unknown version blocks nothing.
- *
- * @see `assert_node_supports_identity` in pve-guest-common, and `$WS_TUNNEL_VERSION` in qemu-server and pve-container
- */
+/** Applies `findOldNodeBlocker` to the versions that a plan has read. */
 export function findVersionBlocker(source: VersionedNode, target: VersionedNode): Reason | undefined {
-  const [from, to] = [source, target].map(({ node, facts }) => facts?.versions.get(node));
-  if (!from || !to || !hasBehavior(from, 'guestIdentity') || hasBehavior(to, 'guestIdentity'))
-    return undefined;
-  const message = `Node ${target.node} runs Proxmox VE ${to}, which is too old to receive guests from node ${source.node} (${from}). Upgrade the target node ${target.node} to ${firstVersionWith.guestIdentity} or newer`;
-  return { code: 'NODE_TOO_OLD', message };
+  const describe = ({ node, facts }: VersionedNode) => ({ name: node, version: facts?.versions.get(node) });
+  return findOldNodeBlocker(describe(source), describe(target));
 }
 
 export const findUnlistedTemplates: Rule = ({ node, status, hasFixedVmid }) => {

@@ -3,6 +3,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, NodeResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { ClusterMember, ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { findNodeVersion } from '../../proxmox/endpoints/nodes.ts';
+import { isTooOldToReceive } from '../../proxmox/versions.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 
@@ -71,12 +72,17 @@ interface VersionReadOptions {
 
 /**
  * Returns the nodes with their Proxmox versions added. A version is fetched when its node first appears or
- * comes back online, and hourly after that. The next scan retries failed requests.
+ * comes back online, and hourly after that. The next scan retries failed requests. A node that is too old for another is
+ * asked in every scan, because lookups fail there until its upgrade is seen.
  */
 export function readNodeVersions(
   nodes: readonly ObservedNode[],
   readOptions: VersionReadOptions,
 ): Promise<ObservedNode[]> {
+  const { versions } = readOptions.cache;
+  const known = [...new Set(nodes.map(({ name }) => versions.get(name)?.version))];
+  for (const [name, { version }] of versions)
+    if (known.some((other) => isTooOldToReceive(version, other))) versions.delete(name);
   return Promise.all(
     nodes.map(async (node) => ({ ...node, version: await readNodeVersion(node, readOptions) })),
   );

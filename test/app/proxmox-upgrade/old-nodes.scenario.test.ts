@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 import { roles } from '../../../src/proxmox/privileges.ts';
+import { buildTemplate, original } from '../../campaigns/fault/sweep/world.ts';
+import { listImages } from '../../inventory/stamps/support.ts';
 import { labToEdge } from '../../support/environment/scenario.ts';
+import { minute, openFollowedCluster } from '../support/followed-cluster.ts';
 import { listProblems, listTemplateNodes, openCurrent } from './support.ts';
 
 const older = () => ({ version: '9.2.11' });
@@ -76,4 +79,33 @@ test('a reset deletes no VM that Proxmox would not clone to its old node again',
 
   await lab.apply({ do: 'upgrade', version: '9.3.1' });
   expect(await lab.hub('class', 'reset', 'Net', '--all', '--yes')).toMatchObject({ code: 0 });
+});
+
+test('a lookup offers an old node no shared template of an upgraded one, until the next scan after its upgrade', async () => {
+  const template = buildTemplate(original, { storage: 'nas' });
+  const replication = { sharedStorage: 'skip' };
+  const cluster = await openFollowedCluster({ storage: 'shared', version: '9.2.11', template, replication });
+  await cluster.change({ do: 'upgrade', version: '9.3.1', nodes: ['pve1', 'pve3'] });
+  cluster.clock.skip(60 * minute);
+  await cluster.wait(6 * minute);
+  expect(await listImages(cluster)).toEqual(['subject', undefined, 'subject']);
+  expect(await cluster.readWarnings()).toEqual(['REPLICA_BLOCKED']);
+
+  await cluster.change({ do: 'upgrade', version: '9.3.1' });
+  await cluster.wait(6 * minute);
+  expect(await listImages(cluster)).toEqual(['subject', 'subject', 'subject']);
+  expect([await cluster.readWarnings(), cluster.countClones()]).toEqual([[], 0]);
+});
+
+test('a class with a registered base on shared storage skips an old node', async () => {
+  const privileges = [...roles.TemplateHub, ...roles.TemplateHubClasses];
+  const lab = await openCurrent('ceph', { privileges, change: older });
+  await lab.add(9100, 'base', { disks: [{ key: 'scsi0', storage: 'ceph', size: '2G' }] });
+  await lab.apply({ do: 'upgrade', version: '9.3.1', nodes: ['pve1'] });
+  await lab.hub('scan');
+  await lab.hub('class', 'create', 'Net', '--source=9000', '--students=3');
+  expect(await lab.hub('class', 'register-template', 'Net', '9100', '--source=9000')).toMatchObject({
+    code: 0,
+  });
+  expect(await lab.hub('class', 'deploy', 'Net')).toMatchObject({ code: 0 });
 });
