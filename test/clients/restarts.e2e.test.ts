@@ -2,6 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from 'graphql-sse';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import type { Clock } from '../../src/lib/clock.ts';
 import { openStartupServer } from '../../src/server/startup-server.ts';
 import { startHubInProcess } from '../cli/support.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -45,34 +46,64 @@ function subscribe(query: string, retryAttempts = 0): unknown[] {
   return seen;
 }
 
+/** A clock that stands still until it is released, so that a slow machine cannot use up a command's time. */
+class CommandClock implements Clock {
+  #now = 0;
+  #sleeps = 0;
+  #isReleased = false;
+
+  readonly now = (): number => this.#now;
+
+  readonly sleep = async (ms: number): Promise<void> => {
+    this.#sleeps += 1;
+    if (this.#isReleased) this.#now += ms;
+    await delay(this.#isReleased ? 0 : 100);
+  };
+
+  /** Lets the time of each further sleep pass at once. */
+  release(): void {
+    this.#isReleased = true;
+  }
+
+  /** Waits until the command has begun and ended a request. It sleeps after each. */
+  async waitForPoll(): Promise<void> {
+    const before = this.#sleeps;
+    await expect.poll(() => this.#sleeps).toBeGreaterThan(before + 1);
+  }
+}
+
 /** Starts a command that waits for a new run, and returns once it polls. */
-async function startWaiting(options: readonly string[] = [], commandClock = clock) {
-  const { replicationRun } = hub.store.prisma;
-  const before = await replicationRun.count();
-  const command = startHubInProcess(['replicate', 'run', '--json', '--server', hub.url, ...options], {
+async function startWaiting(options: readonly string[] = []) {
+  const commandClock = new CommandClock();
+  const { ended } = startHubInProcess(['replicate', 'run', '--json', '--server', hub.url, ...options], {
     folder: import.meta.dirname,
     clock: commandClock,
   });
-  await expect.poll(() => replicationRun.count()).toBe(before + 1);
-  await delay(300);
-  const { id: runId } = await replicationRun.findFirstOrThrow({ orderBy: { id: 'desc' } });
-  return { ended: command.ended, runId };
+  await commandClock.waitForPoll();
+  const { id: runId } = await hub.store.prisma.replicationRun.findFirstOrThrow({ orderBy: { id: 'desc' } });
+  return { ended, runId, commandClock };
+}
+
+/** Waits for the first message of a run's subscription and of the activity stream. */
+async function waitForFirstMessages([run, activity]: readonly unknown[][]): Promise<void> {
+  await expect.poll(() => run).not.toEqual([]);
+  await expect.poll(() => activity).not.toEqual([]);
 }
 
 const queued = { status: 'QUEUED' };
 const finished = { status: 'FINISHED' };
 
 test('subscriptions and a waiting command carry on after PostgreSQL restarts', async () => {
-  const { ended, runId } = await startWaiting();
+  const { ended, runId, commandClock } = await startWaiting();
   const changes = 'templateChanged(clusterId: "cluster1", vmid: 4711, after: 0) { name }';
   const queries = [`replicationRun(id: ${runId}) { status }`, 'activity { complete }', changes];
   const before = queries.map((query) => subscribe(query));
-  await expect.poll(() => before.flat()).toHaveLength(2);
+  await waitForFirstMessages(before);
   const resume = await postgres.pause();
   const during = queries.map((query) => subscribe(query));
-  await delay(1500);
+  await commandClock.waitForPoll();
   await resume();
-  await expect.poll(() => during.flat()).toHaveLength(2);
+  await waitForFirstMessages(during);
   await hub.store.prisma.templateChange.create({
     data: { at: new Date(), kind: 'MOVED', clusterId: 'cluster1', vmid: 4711, name: 'later' },
   });
@@ -86,13 +117,13 @@ test('subscriptions and a waiting command carry on after PostgreSQL restarts', a
 });
 
 test('a subscription and a waiting command carry on after the server restarts', async () => {
-  const { ended, runId } = await startWaiting();
-  const run = subscribe(`replicationRun(id: ${runId}) { status }`, 100);
+  const { ended, runId, commandClock } = await startWaiting();
+  const run = subscribe(`replicationRun(id: ${runId}) { status }`, Infinity);
   await expect.poll(() => run).toEqual([queued]);
   await hub.close();
-  await delay(300);
+  await commandClock.waitForPoll();
   const starting = await openStartupServer(address);
-  await delay(500);
+  await commandClock.waitForPoll();
   await starting.close();
   hub = await startServer();
   await expect.poll(() => run).toEqual([queued, queued]);
@@ -103,11 +134,13 @@ test('a subscription and a waiting command carry on after the server restarts', 
 });
 
 test.each([
-  ['TIMEOUT', ['--timeout', '20s'], 10],
-  ['SERVER_UNREACHABLE', [], 200],
-])('a command whose server stays away ends with %s, and names its run', async (code, options, speed) => {
-  const { ended, runId } = await startWaiting(options, createScaledClock(speed));
+  ['TIMEOUT', ['--timeout', '20s']],
+  ['SERVER_UNREACHABLE', []],
+])('a command whose server stays away ends with %s, and names its run', async (code, options) => {
+  const { ended, runId, commandClock } = await startWaiting(options);
   await hub.close();
+  await commandClock.waitForPoll();
+  commandClock.release();
   const { stderr } = await ended;
   hub = await startServer();
   expect(stderr).toContain(`"code":"${code}"`);

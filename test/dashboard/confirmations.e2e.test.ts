@@ -1,24 +1,28 @@
 /** Tests that a dialog does what it names, or is refused, if someone else acts while it is open. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildClassWorld, clusterId, original } from '../features/classes/support/class-world.ts';
+import { chooseFromMenu, confirmDialog, findDialogButton, press, pressInDialog } from './support/buttons.ts';
+import { loseNextResponse } from './support/network.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const versions = { '1.9.0': 7190, '2.0.0': 7200, '2.1.0': 7210 };
 const family = { name: 'web', originals: { names: ['web-*'] }, version: { pattern: 'web-(?<version>.+)' } };
 
+const createOriginal = (vmid: number, name: string) => ({
+  vmid,
+  name,
+  node: 'pve1',
+  template: true,
+  disks: [{ key: 'scsi0', storage: 'data', size: '1G' }],
+});
+
 let dashboard: Dashboard;
 let page: Page;
 
 beforeAll(async () => {
-  const originals = Object.entries(versions).map(([version, vmid]) => ({
-    vmid,
-    name: `web-${version}`,
-    node: 'pve1',
-    template: true,
-    disks: [{ key: 'scsi0', storage: 'data', size: '1G' }],
-  }));
+  const originals = Object.entries(versions).map(([version, vmid]) => createOriginal(vmid, `web-${version}`));
   const clusters = buildClassWorld({ nodes: 2 }).clusters.map((cluster) => ({
     ...cluster,
     guests: [...(cluster.guests ?? []), ...originals],
@@ -53,27 +57,21 @@ async function resolve(channel: string): Promise<number> {
 }
 
 const sheet = () => page.getByRole('dialog');
-const button = (name: string) => sheet().getByRole('button', { name, exact: true });
-const waitForPreview = (name: string) => button(name).click({ trial: true });
+const waitForPreview = (name: string) => findDialogButton(page, name).click({ trial: true });
 
 /** Presses a button of the dialog, and expects a refusal. */
 async function expectRefusal(name: string): Promise<void> {
-  await button(name).click();
+  await pressInDialog(page, name);
   const refusal = sheet().getByText('has changed in the meantime');
   await expect.poll(async () => (await refusal.count()) > 0 || (await sheet().count()) === 0).toBe(true);
   expect(await refusal.count()).toBe(1);
-}
-
-async function confirm(name: string): Promise<void> {
-  await button(name).click();
-  await sheet().waitFor({ state: 'detached' });
 }
 
 test('a rollback names the nodes that lack the version, and is refused after another promotion', async () => {
   await promote('1.9.0', 'stable');
   await promote('2.0.0', 'stable');
   await page.goto(`${dashboard.url}/families/web`);
-  await page.getByRole('button', { name: 'Roll back stable' }).click();
+  await press(page, 'Roll back stable');
   await waitForPreview('Roll back to 1.9.0');
   await send(`replicate(input: { vmids: [${versions['2.1.0']}] })`);
   await promote('2.1.0', 'stable');
@@ -82,20 +80,19 @@ test('a rollback names the nodes that lack the version, and is refused after ano
   await sheet()
     .getByText(/pve2 .* no copy of version 2\.0\.0/)
     .waitFor();
-  await confirm('Roll back to 2.0.0');
+  await confirmDialog(page, 'Roll back to 2.0.0');
   expect(await resolve('stable')).toBe(versions['2.0.0']);
 });
 
 test('the removal of a channel is refused after it has moved', async () => {
   await promote('1.9.0', 'beta');
   await page.goto(`${dashboard.url}/families/web`);
-  await page.getByRole('button', { name: 'More actions for 1.9.0' }).click();
-  await page.getByRole('button', { name: 'Remove channel beta' }).click();
+  await chooseFromMenu(page, 'More actions for 1.9.0', 'Remove channel beta');
   await waitForPreview('Remove channel');
   await promote('2.1.0', 'beta');
   await expectRefusal('Remove channel');
   expect(await resolve('beta')).toBe(versions['2.1.0']);
-  await confirm('Remove channel');
+  await confirmDialog(page, 'Remove channel');
   expect(await resolve('beta')).toBeNaN();
 });
 
@@ -107,11 +104,12 @@ test('the reset of a policy is refused after someone else has saved another', as
   const countStored = () => dashboard.hub().store.prisma.replicationPolicy.count();
   await save(20);
   await page.goto(`${dashboard.url}/clusters/${clusterId}?view=policy`);
-  await page.getByRole('button', { name: 'Reset policy' }).click();
+  await press(page, 'Reset policy');
+  await waitForPreview('Reset policy');
   await save(30);
   await expectRefusal('Reset policy');
   expect(await countStored()).toBe(1);
-  await confirm('Reset policy');
+  await confirmDialog(page, 'Reset policy');
   expect(await countStored()).toBe(0);
 });
 
@@ -120,37 +118,23 @@ test('the reset of a student is refused after the VM was given to someone else',
   await send(`createClass(input: { ${input} })`);
   await send('deployClass(input: { classId: 1 })');
   await page.goto(`${dashboard.url}/classes/1`);
-  await page.getByRole('button', { name: 'Actions for Ann' }).click();
-  await page.getByRole('button', { name: 'Reset VM', exact: true }).first().click();
+  await chooseFromMenu(page, 'Actions for Ann', 'Reset VM');
   await waitForPreview('Reset VM');
   await send('updateStudent(input: { classId: 1, number: 1, name: "Ben" })');
   await expectRefusal('Reset VM');
   await sheet().getByText('The work of Ben will be lost').waitFor();
-  await confirm('Reset VM');
+  await confirmDialog(page, 'Reset VM');
   expect(dashboard.violations).toEqual([]);
 });
-
-/** Lets the next request of a mutation reach the server, and drops the response. */
-async function loseNextResponse(mutation: string): Promise<void> {
-  let isLost = false;
-  await page.route('**/graphql', async (route) => {
-    const body = route.request().postData() ?? '';
-    if (isLost || !body.includes(`${mutation}(`) || body.includes('"dryRun":true')) return route.continue();
-    isLost = true;
-    await route.fetch();
-    return route.abort();
-  });
-  onTestFinished(() => page.unrouteAll());
-}
 
 test('a rollback that is repeated after a lost response says that the first may have taken effect', async () => {
   for (const version of Object.keys(versions)) await promote(version, 'edge');
   await page.goto(`${dashboard.url}/families/web`);
-  await page.getByRole('button', { name: 'Roll back edge' }).click();
-  await loseNextResponse('rollbackChannel');
-  await button('Roll back to 2.0.0').click();
+  await press(page, 'Roll back edge');
+  await loseNextResponse(page, 'rollbackChannel');
+  await pressInDialog(page, 'Roll back to 2.0.0');
   await sheet().getByText('the outcome is unknown').waitFor();
-  await button('Roll back to 2.0.0').click();
+  await pressInDialog(page, 'Roll back to 2.0.0');
   await sheet().getByText('Your earlier request may have taken effect').waitFor();
   expect(await resolve('edge')).toBe(versions['2.0.0']);
 });
@@ -165,8 +149,7 @@ test('a promotion shows its warnings first, and is refused after each change by 
     .getByRole('button', { name: 'Promote' })
     .click();
   await sheet().getByLabel('Channel').fill('next');
-  const force = sheet().getByLabel('Promote even if');
-  if (await force.isVisible()) await force.check();
+  await sheet().getByLabel('Promote even if').check();
   await sheet()
     .getByText(/pve2 .* no copy of version 1\.9\.0/)
     .waitFor();
@@ -177,7 +160,7 @@ test('a promotion shows its warnings first, and is refused after each change by 
   await promote('2.0.0', 'other');
   await sheet().locator('option[value=other]').waitFor({ state: 'attached' });
   await expectRefusal('Promote');
-  await confirm('Promote');
+  await confirmDialog(page, 'Promote');
   expect(await resolve('next')).toBe(versions['1.9.0']);
 });
 
@@ -187,7 +170,7 @@ test('a class does not get the name of another, by a reload after a lost respons
   await page.goto(`${dashboard.url}/classes?new=yes`);
   await name.fill('Networks');
   await page.getByLabel('Students', { exact: true }).fill('2');
-  await loseNextResponse('createClass');
+  await loseNextResponse(page, 'createClass');
   await create.click();
   await page.getByText('the outcome is unknown').waitFor();
   await page.reload();
@@ -196,9 +179,24 @@ test('a class does not get the name of another, by a reload after a lost respons
   expect(await dashboard.hub().store.prisma.class.count({ where: { name: 'Networks' } })).toBe(1);
 
   await page.goto(`${dashboard.url}/classes/1`);
-  await page.getByRole('button', { name: 'More actions' }).first().click();
-  await page.getByRole('button', { name: 'Edit class' }).click();
+  await chooseFromMenu(page, 'More actions', 'Edit class');
   await name.fill('networks');
-  await button('Save class').click();
+  await pressInDialog(page, 'Save class');
   await sheet().getByText('A class named “Networks” already exists').waitFor();
+});
+
+test('a replication is refused after its plan has gained a template', async () => {
+  const countRuns = () => dashboard.hub().store.prisma.replicationRun.count();
+  await page.goto(`${dashboard.url}/clusters/${clusterId}`);
+  await press(page, 'Replicate now');
+  await waitForPreview('Start replication');
+  await dashboard.simulator.control({ do: 'add-guest', guest: createOriginal(7300, 'unseen') });
+  await dashboard.simulator.control({ do: 'broadcast' });
+  await send(`scanCluster(input: { clusterId: "${clusterId}" })`);
+  const before = await countRuns();
+  await expectRefusal('Start replication');
+  expect(await countRuns()).toBe(before);
+  await sheet().getByText('unseen → pve2').waitFor();
+  await confirmDialog(page, 'Start replication');
+  expect(await countRuns()).toBe(before + 1);
 });

@@ -7,6 +7,7 @@ import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, buildWorld } from '../features/replication/support/small-world.ts';
 import { createOidcConfig } from '../server/auth/oidc-config.ts';
 import { startIssuer, type TestIssuer } from '../support/issuer.ts';
+import { intercept } from './support/network.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -120,9 +121,10 @@ describe('nobody is stranded', () => {
     await other.getByText('createToken').first().waitFor();
     await signOut(page);
     await other.getByRole('dialog', { name: 'Sign in' }).waitFor();
-    expect(await other.content()).not.toContain('createToken');
-    const logout = await prisma().auditEvent.findFirst({ where: { action: 'logout' } });
-    expect(logout).toMatchObject({ actor: 'leaver', outcome: 'DONE' });
+    // The end of the stream can open the dialog before the tab is reloaded.
+    await expect.poll(() => other.content()).not.toContain('createToken');
+    const readLogout = () => prisma().auditEvent.findFirst({ where: { action: 'logout' } });
+    await expect.poll(readLogout).toMatchObject({ actor: 'leaver', outcome: 'DONE' });
   });
 
   test('a user without a role reads why, and can change the account', async () => {
@@ -150,8 +152,7 @@ describe('nobody is stranded', () => {
 
   test('a user whose clusters do not exist is not told to set up the server', async () => {
     const page = await signInAs('lost', '/');
-    await page.locator('main h1').waitFor();
-    expect(await readText(page)).toContain('elsewhere');
+    await expect.poll(() => readText(page)).toContain('elsewhere');
     expect(await readText(page)).not.toContain('template-hub init');
   });
 
@@ -178,8 +179,8 @@ describe('people find things by what they know', () => {
     await field.fill('ROCKY-9-Replica');
     await expect.poll(() => admin.getByRole('dialog').getByRole('link').count()).toBe(2);
     const { promise: isReleased, resolve: release } = Promise.withResolvers<void>();
-    await admin.route(/query\+Find/, (route) => isReleased.then(() => route.continue()));
-    onTestFinished(() => admin.unrouteAll());
+    await intercept(admin, /query\+Find/, (route) => isReleased.then(() => route.continue()));
+    onTestFinished(() => release());
     await field.fill(String(vmid));
     await field.press('Enter');
     release();
@@ -315,11 +316,13 @@ describe('Open in GraphiQL', () => {
   test('the query has a tab of its own on the first visit', async () => {
     await go('/templates?text=rocky');
     await admin.getByRole('link', { name: 'rocky-9', exact: true }).waitFor();
-    await admin.getByRole('link', { name: 'Open in GraphiQL' }).click();
+    const link = admin.getByRole('link', { name: 'Open in GraphiQL' });
+    await expect.poll(() => link.getAttribute('href')).toContain('rocky');
+    await link.click();
     await admin.locator('.graphiql-query-editor .view-line').first().waitFor();
-    const tabs = await admin.locator('.graphiql-tab-button').allInnerTexts();
-    expect(tabs).toEqual(expect.arrayContaining(['Templates', 'Stats', 'TemplateList']));
-    expect(await admin.locator('.graphiql-tab-active').innerText()).toBe('TemplateList');
+    const readTabs = () => admin.locator('.graphiql-tab-button').allInnerTexts();
+    await expect.poll(readTabs).toEqual(expect.arrayContaining(['Templates', 'Stats', 'TemplateList']));
+    await expect.poll(() => admin.locator('.graphiql-tab-active').innerText()).toBe('TemplateList');
     await admin.locator('.graphiql-execute-button').click();
     await expect.poll(() => admin.locator('.result-window').innerText()).toMatch(/"totalCount":\s3/);
   });

@@ -1,14 +1,20 @@
 /** Tests that actions report what happened, that forms advise in their own terms, and that typed text is kept. */
-import type { Page, Route } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { startReceiver, type Receiver } from '../webhooks/support/receiver.ts';
+import { chooseFromMenu, confirmDialog, press, pressInDialog } from './support/buttons.ts';
+import { cutRequests, loseNextResponse } from './support/network.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
 let dashboard: Dashboard;
 let page: Page;
 let token: string;
+let receiver: Receiver;
 
 beforeAll(async () => {
+  receiver = await startReceiver();
+  receiver.react = () => 500;
   dashboard = await openDashboard({
     speed: 200,
     config: { replicateAtStart: false, scanInterval: 0, webhookAllowedHosts: ['127.0.0.1'] },
@@ -18,28 +24,30 @@ beforeAll(async () => {
   page = await signIn(dashboard, '/', token);
   await sheet().waitFor({ state: 'detached' });
 });
-afterEach(() => page.unrouteAll());
-afterAll(() => dashboard.close());
+afterEach(() => dashboard.hub().jobs?.settled());
+afterAll(async () => {
+  await dashboard.close();
+  await receiver.close();
+});
 
 const go = (path: string) => page.goto(`${dashboard.url}${path}`);
-const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
 const sheet = () => page.getByRole('dialog');
 const toast = () => page.locator('.toast');
 const prisma = () => dashboard.hub().store.prisma;
 const readAudit = (action: string) =>
   prisma().auditEvent.findFirst({ where: { action }, orderBy: { id: 'desc' } });
 
-/** Intercepts the requests of a mutation. */
-function intercept(mutation: string, handle: (route: Route) => Promise<void>) {
-  return page.route('**/graphql', (route) =>
-    route.request().postData()?.includes(`${mutation}(`) ? handle(route) : route.continue(),
-  );
-}
-
-/** Lets a request reach the server, and drops the response. */
-async function loseResponse(route: Route): Promise<void> {
-  await route.fetch();
-  await route.abort();
+/** Resolves to the link of the next toast. The page itself watches for it, because a toast of success expires. */
+function readNextToastLink(): Promise<string> {
+  return page.evaluate(() => {
+    const { promise, resolve } = Promise.withResolvers<string>();
+    const observer = new MutationObserver(() => {
+      const link = document.querySelector<HTMLAnchorElement>('.toast a');
+      if (link) resolve(link.href);
+    });
+    observer.observe(document.body, { childList: true, subtree: true });
+    return promise;
+  });
 }
 
 /** Leaves rocky-9 as the only template that lacks a copy. */
@@ -56,36 +64,38 @@ describe('an action shows its real outcome', () => {
     await go('/clusters/beta?view=policy');
     await page.getByLabel('Excluded nodes').fill('BETA2');
     await page.getByRole('complementary').getByText('did you mean "beta2"?').waitFor();
-    await press('Save policy');
+    await press(page, 'Save policy');
     await toast().getByText('did you mean "beta2"?').waitFor();
+    expect(await toast().innerText()).toContain('“Excluded nodes” refers to');
     await dashboard.hub().replicator?.resetPolicy('beta');
   });
 
   test('a failed webhook test is a failure, which ends when the webhook is saved', async () => {
     await go('/settings?view=webhooks');
-    await press('New webhook');
-    await page.getByLabel('URL').fill('http://127.0.0.1:9/');
-    await press('Save webhook');
-    await press('Test');
+    await press(page, 'New webhook');
+    await page.getByLabel('URL').fill(receiver.url);
+    await confirmDialog(page, 'Save webhook');
+    await press(page, 'Test');
     await expect.poll(() => readAudit('testWebhook')).toMatchObject({ outcome: 'FAILED' });
     await toast().getByText('The test failed').waitFor();
-    await press('Edit');
-    await press('Save webhook');
-    await page.getByText('The test failed').waitFor({ state: 'detached' });
+    await press(page, 'Edit');
+    await confirmDialog(page, 'Save webhook');
+    await expect.poll(() => page.getByText('The test failed').count()).toBe(0);
   });
 
   test('a run links to its retry, and is not retried twice', async () => {
     const { replicator, jobs } = dashboard.hub();
-    await replicator?.pause('alpha', 'ada');
+    // The run cannot end before it is cancelled.
+    const fault = { kind: 'task-hangs', type: 'qmclone' } as const;
+    await dashboard.simulator.control({ do: 'fault-on', cluster: 'alpha', fault });
     const [run] = (await replicator?.request({ clusterId: 'alpha', trigger: 'MUTATION' })) ?? [];
-    dashboard.speedUp(1);
-    await replicator?.resume('alpha');
     await expect.poll(() => prisma().replicationStep.count({ where: { runId: run?.id } })).toBeGreaterThan(0);
     await go(`/runs/${run?.id}`);
-    await press('Cancel run');
-    await press('Cancel run');
-    dashboard.speedUp(200);
-    await press('Retry');
+    await press(page, 'Cancel run');
+    await confirmDialog(page, 'Cancel run');
+    await jobs?.settled();
+    await dashboard.simulator.control({ do: 'fault-off', cluster: 'alpha' });
+    await press(page, 'Retry');
     await page.getByRole('link', { name: /^Retried as run \d+$/ }).waitFor();
     expect(await page.getByRole('button', { name: 'Retry' }).count()).toBe(0);
     await jobs?.settled();
@@ -97,11 +107,10 @@ describe('an action shows its real outcome', () => {
     await go('/');
     await page.getByRole('checkbox', { name: 'debian-12' }).check();
     await page.getByRole('checkbox', { name: 'rocky-9' }).check();
-    await press('Replicate');
-    await press('Start replication');
-    const path = await toast().getByRole('link', { name: 'View run' }).getAttribute('href');
+    await press(page, 'Replicate');
+    const [path] = await Promise.all([readNextToastLink(), confirmDialog(page, 'Start replication')]);
     await dashboard.hub().jobs?.settled();
-    const run = await prisma().replicationRun.findUnique({ where: { id: Number(path?.split('/').at(-1)) } });
+    const run = await prisma().replicationRun.findUnique({ where: { id: Number(path.split('/').at(-1)) } });
     expect(run).toMatchObject({ clusterId: 'beta', stepsDone: 1 });
   });
 
@@ -113,7 +122,7 @@ describe('an action shows its real outcome', () => {
     await dashboard.hub().jobs?.settled();
     await page.getByLabel('Bandwidth (MiB/s)').fill('50');
     await page.getByText('These changes do not affect the replication plan.').waitFor();
-    await press('Discard changes');
+    await press(page, 'Discard changes');
   });
 
   // Rejected credentials are not tried again for a while, so the later tests use the other cluster.
@@ -123,7 +132,7 @@ describe('an action shows its real outcome', () => {
     await go('/clusters/beta');
     await page.locator('.page-header').getByRole('button', { name: 'Scan now' }).click();
     expect(await toast().innerText()).toContain('The scan failed');
-    expect(await readAudit('scanCluster')).toMatchObject({ outcome: 'FAILED' });
+    await expect.poll(() => readAudit('scanCluster')).toMatchObject({ outcome: 'FAILED' });
   });
 });
 
@@ -139,19 +148,19 @@ describe('a form advises in its own terms', () => {
     await page.getByLabel('First VMID').fill('5');
     await page.getByLabel('Last VMID').fill('500');
     await error.getByText('First VMID must be at least 100.').waitFor();
-    await press('Discard changes');
+    await press(page, 'Discard changes');
   });
 
   test('an error names its field by the label, and is shown once', async () => {
     await go('/settings?view=tokens');
-    await press('New token');
+    await press(page, 'New token');
     await sheet().getByLabel('Name').fill('old');
     await sheet().getByLabel('Expires').fill('2020-01-01');
-    await press('New token');
+    await pressInDialog(page, 'New token');
     await sheet().getByRole('alert').waitFor();
     const errors = await sheet().getByText('must be').allInnerTexts();
     expect(errors).toEqual([expect.stringMatching(/^Expires must be /)]);
-    await press('Close');
+    await confirmDialog(page, 'Close');
   });
 
   test('the mode of a policy decides whether templates are selected', async () => {
@@ -165,7 +174,7 @@ describe('a form advises in its own terms', () => {
 
   test('revoking the token of the session has a warning', async () => {
     await go('/settings?view=tokens');
-    await press('Revoke');
+    await press(page, 'Revoke');
     expect(await sheet().innerText()).toContain('You are signed in with this token');
   });
 });
@@ -175,16 +184,16 @@ describe('a failed request says so, and can be repeated', () => {
     await go('/');
     const cell = page.getByRole('button', { name: /^debian-12 on alpha2/ });
     await cell.click();
-    await intercept('removeReplicas', (route) => route.abort());
-    await press('Remove this replica');
+    const reconnect = await cutRequests(page, '**/graphql');
+    await pressInDialog(page, 'Remove this replica');
     await sheet().getByRole('alert').getByText('Cannot reach the server').waitFor();
-    await press('Try again');
-    await page.unrouteAll();
+    await pressInDialog(page, 'Try again');
+    reconnect();
     await sheet().getByText('1 replica would be removed').waitFor();
-    await intercept('removeReplicas', loseResponse);
-    await press('Remove replicas');
+    await loseNextResponse(page, 'removeReplicas');
+    await pressInDialog(page, 'Remove replicas');
     await sheet().getByRole('alert').getByText('the outcome is unknown').waitFor();
-    await press('Close');
+    await confirmDialog(page, 'Close');
     await expect.poll(() => cell.evaluate((element) => element === document.activeElement)).toBe(true);
   });
 
@@ -193,25 +202,24 @@ describe('a failed request says so, and can be repeated', () => {
     await page.getByLabel('Name', { exact: true }).fill('Linux');
     await page.getByLabel('Students', { exact: true }).fill('Anna Berg');
     await page.getByText('would be created').waitFor();
-    await intercept('createClass', loseResponse);
-    await press('Create class');
+    await loseNextResponse(page, 'createClass');
+    await press(page, 'Create class');
     await page.getByRole('alert').waitFor();
-    await page.unrouteAll();
-    await press('Create class');
+    await press(page, 'Create class');
     await page.getByRole('heading', { name: 'Linux' }).waitFor();
     expect(await prisma().class.count()).toBe(1);
   });
 
   test('when signing out', async () => {
     await go('/');
-    await page.route('**/auth/logout', (route) => route.abort());
-    await page.getByTitle('User menu').click();
-    await press('Sign out');
+    await cutRequests(page, '**/auth/logout');
+    await chooseFromMenu(page, 'ada', 'Sign out');
     await page.getByRole('alert').getByText('You may still be signed in').waitFor();
   });
 
   test('when signing in', async () => {
     const visitor = await dashboard.open('/');
+    onTestFinished(() => visitor.context().close());
     const submit = async (text: string, message: string) => {
       await visitor.getByRole('dialog').locator('input').fill(text);
       await visitor.keyboard.press('Enter');
@@ -220,13 +228,12 @@ describe('a failed request says so, and can be repeated', () => {
     await submit('тoken', 'characters that no token has');
     await submit('wrong', 'Invalid token');
     expect(await visitor.getByRole('dialog').innerText()).not.toContain('Bearer');
-    await visitor.route('**/auth/session', (route) => route.abort());
+    const reconnect = await cutRequests(visitor, '**/auth/session');
     await submit(token, 'Cannot reach the server');
-    await visitor.unrouteAll();
+    reconnect();
     await visitor.getByRole('dialog').locator('input').fill(`“${token}\u{200B}”`);
     await visitor.keyboard.press('Enter');
     await visitor.getByRole('dialog').waitFor({ state: 'detached' });
-    await visitor.context().close();
   });
 });
 
@@ -244,12 +251,12 @@ describe('what someone has typed is kept', () => {
   test('in another tab of the page, and after a reload', async () => {
     await go('/clusters/alpha?view=policy');
     await page.getByLabel('Excluded nodes').fill('alpha3');
-    await press('State');
-    await press('Replication policy');
+    await press(page, 'State');
+    await press(page, 'Replication policy');
     expect(await page.getByLabel('Excluded nodes').inputValue()).toBe('alpha3');
     await page.reload();
     expect(await page.getByLabel('Excluded nodes').inputValue()).toBe('alpha3');
-    await press('Discard changes');
+    await press(page, 'Discard changes');
     await page.reload();
     expect(await page.getByLabel('Excluded nodes').inputValue()).toBe('');
   });
@@ -257,7 +264,7 @@ describe('what someone has typed is kept', () => {
   test('after a drag, a click beside the dialog, the Back button or one press of Escape', async () => {
     await go('/classes');
     await page.getByRole('link', { name: 'Linux' }).click();
-    await press('Add students');
+    await press(page, 'Add students');
     const roster = sheet().getByLabel('Students', { exact: true });
     await roster.fill('Ben Okafor');
     await roster.hover();
@@ -265,9 +272,8 @@ describe('what someone has typed is kept', () => {
     await page.mouse.move(2, 2);
     await page.mouse.up();
     await page.mouse.click(2, 2);
-    const question = page.waitForEvent('dialog');
-    await page.evaluate(() => history.back());
-    await (await question).dismiss();
+    const dismissal = page.waitForEvent('dialog').then((question) => question.dismiss());
+    await Promise.all([dismissal, page.evaluate(() => history.back())]);
     await page.keyboard.press('Escape');
     await sheet().getByText('to discard').waitFor();
     expect(await roster.inputValue()).toBe('Ben Okafor');

@@ -1,6 +1,7 @@
 /** Tests resolving and acknowledging problems on the overview. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { confirmDialog, press, pressInDialog } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -16,7 +17,6 @@ describe('overview', () => {
 
   const headline = () => page.locator('.headline h1').innerText();
   const problem = (text: string) => page.locator('.problems > li').filter({ hasText: text });
-  const confirm = () => page.getByRole('dialog').locator('button.primary').click();
 
   test('shows the headline and the problems even if the matrix cannot be loaded', async () => {
     const other = await dashboard.open('/runs');
@@ -25,26 +25,26 @@ describe('overview', () => {
     );
     await other.getByRole('link', { name: 'Overview' }).click();
     await other.locator('.problems > li').filter({ hasText: 'beta3' }).waitFor();
-    expect(await other.locator('.headline').count()).toBe(1);
+    await other.locator('.headline').waitFor();
     expect(await other.locator('.matrix').count()).toBe(0);
-    await other.close();
+    await other.context().close();
   });
 
   test('resumes replication without a confirmation', async () => {
     await dashboard.hub().replicator?.pause('alpha');
     await problem('paused').getByRole('button', { name: 'Resume' }).click();
-    await problem('paused').waitFor({ state: 'detached' });
+    await expect.poll(() => problem('paused').count()).toBe(0);
   });
 
   test('an acknowledged problem is replaced in the headline by a plain fact', async () => {
     await expect.poll(headline).toBe('Node offline (beta3 in beta)');
     await problem('beta3').getByRole('button', { name: 'Acknowledge' }).click();
     await page.getByLabel('Until').fill(`${new Date().getFullYear() + 1}-06-01`);
-    await confirm();
+    await confirmDialog(page, 'Acknowledge');
     await expect.poll(headline).toMatch(/^\d+ templates on \d+ nodes; beta3 is off$/);
-    expect(await page.getByRole('region', { name: 'Problems' }).count()).toBe(0);
-    expect(await page.locator('main :is(.warn, .bad)').count()).toBe(0);
-    expect(await page.locator('.headline.good').count()).toBe(0);
+    await expect.poll(() => page.getByRole('region', { name: 'Problems' }).count()).toBe(0);
+    await expect.poll(() => page.locator('main :is(.warn, .bad)').count()).toBe(0);
+    await expect.poll(() => page.locator('.headline.good').count()).toBe(0);
     await page.getByText('1 acknowledged problem').click();
     await problem('Acknowledged until').getByRole('button', { name: 'Reopen' }).click();
     await expect.poll(headline).toBe('Node offline (beta3 in beta)');
@@ -59,11 +59,11 @@ describe('overview', () => {
       .store.prisma.apiToken.updateMany({ data: { createdAt: new Date(0), lastUsedAt: new Date() } });
     page = await signIn(dashboard, '/', token);
     await page.getByRole('link', { name: 'View tokens' }).click();
-    await page.getByRole('button', { name: 'Rotate' }).click();
-    await page.getByRole('button', { name: 'Rotate token' }).click();
+    await press(page, 'Rotate');
+    await pressInDialog(page, 'Rotate token');
     await page.getByRole('dialog', { name: 'Your new token' }).waitFor();
     await page.goto(dashboard.url);
     await problem('beta3').waitFor();
-    expect(await page.getByRole('link', { name: 'View tokens' }).count()).toBe(0);
+    await expect.poll(() => page.getByRole('link', { name: 'View tokens' }).count()).toBe(0);
   });
 });

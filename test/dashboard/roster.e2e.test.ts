@@ -43,7 +43,7 @@ test('loads the reader for a workbook only when one is imported', async () => {
 test('names a guessed encoding', async () => {
   await importFile('7a.csv', toWindows1251('Фамилия;Имя\r\nОрлова;Вера'));
   await preview().getByText('Вера Орлова (no Proxmox user)').waitFor();
-  expect(await page.getByText('read as Windows-1251').count()).toBe(1);
+  await page.getByText('read as Windows-1251').waitFor();
 });
 
 test('keeps the list if a file cannot be read', async () => {
@@ -58,6 +58,6 @@ test('asks for the name columns', async () => {
   await preview().getByLabel('Nimi', { exact: true }).check();
   await preview().getByText('Aino Virta (no Proxmox user)').waitFor();
   await page.getByText('would be created').waitFor();
-  expect(await page.getByText(/Windows-1251|Cannot import/).count()).toBe(0);
+  await expect.poll(() => page.getByText(/Windows-1251|Cannot import/).count()).toBe(0);
   expect(dashboard.violations).toEqual([]);
 });

@@ -1,6 +1,7 @@
 /** Tests dashboard authentication and role-based access. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
+import { confirmDialog, press, pressInDialog } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 const apiToken = 'a-token-that-is-long-enough-for-this-test';
@@ -31,13 +32,13 @@ describe('dashboard with token authentication', () => {
   async function signIn(path: string, token: string) {
     const page = await dashboard.open(path);
     await page.getByLabel('Token').fill(token);
-    await page.getByRole('button', { name: 'Sign in' }).click();
+    await pressInDialog(page, 'Sign in');
     return page;
   }
 
   test('shows an error and no data for an invalid token', async () => {
     const page = await signIn('/', 'thub_99_wrong');
-    await page.getByRole('alert').filter({ hasText: 'Invalid token' }).first().waitFor();
+    await page.getByRole('dialog').getByRole('alert').getByText('Invalid token').waitFor();
     expect(await page.locator('main').innerText()).not.toContain('debian');
     await page.context().close();
   });
@@ -45,10 +46,11 @@ describe('dashboard with token authentication', () => {
   test('shows data to a viewer but hides all actions', async () => {
     const page = await signIn('/', viewer);
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
-    expect(await page.getByRole('dialog').getByRole('button').allInnerTexts()).toEqual(['Close']);
+    await expect.poll(() => page.getByRole('dialog').getByRole('button').allInnerTexts()).toEqual(['Close']);
     for (const path of ['/clusters/alpha', '/runs/1', '/classes', '/templates/alpha/9000']) {
       await page.goto(`${dashboard.url}${path}`);
       await page.locator('main h1').waitFor();
+      await expect.poll(() => page.locator('.loading').count()).toBe(0);
       const names = await page.locator('main').getByRole('button').allInnerTexts();
       expect.soft(names.join(), path).not.toMatch(/scan|pause|cancel|retry|new class|replicate|diagnostics/i);
     }
@@ -63,20 +65,15 @@ describe('dashboard with token authentication', () => {
         .evaluateAll((links) => links.map((link) => link.getAttribute('href')));
       expect(paths.filter((path) => !/^\/(classes|runs\/\d|assets\/)/.test(path ?? ''))).toEqual([]);
     };
-    await page.getByRole('button', { name: 'New class' }).first().waitFor();
-    await page.getByRole('button', { name: 'New class' }).first().click();
+    await press(page, 'New class');
     await page.getByLabel('Name', { exact: true }).fill('Networks');
-    await page.getByLabel('Students').first().fill('2');
+    await page.getByLabel('Students', { exact: true }).fill('2');
     await expectOnlyClassLinks();
-    await page.getByRole('button', { name: 'Create class' }).click();
-    await page.getByRole('button', { name: 'Deploy teacher VM' }).click();
-    await page
-      .getByRole('dialog')
-      .getByRole('button', { name: /^Deploy/ })
-      .click();
-    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await press(page, 'Create class');
+    await press(page, 'Deploy teacher VM');
+    await confirmDialog(page, 'Deploy');
     await expectOnlyClassLinks();
-    await page.locator('main a[href^="/runs/"]').first().click();
+    await page.getByRole('region', { name: 'Runs' }).locator('a[href^="/runs/"]').click();
     await page.getByRole('heading', { name: 'Summary' }).waitFor();
     await expectOnlyClassLinks();
     await page.goto(`${dashboard.url}/settings`);
@@ -103,19 +100,20 @@ describe('dashboard with token authentication', () => {
     await page.getByRole('dialog', { name: 'Sign in' }).waitFor();
     expect(await page.locator('main').innerText()).toContain('debian-12');
     await page.getByLabel('Token').fill(viewer);
-    await page.getByRole('button', { name: 'Sign in' }).click();
+    await pressInDialog(page, 'Sign in');
     await expect.poll(() => page.locator('.connection').innerText()).toBe('Live');
-    expect(await page.getByRole('dialog').count()).toBe(0);
+    await expect.poll(() => page.getByRole('dialog').count()).toBe(0);
     await page.context().close();
   });
 
   test('leaves a page that the new role may not open after a second sign-in', async () => {
     const page = await signIn('/links', await createViewer('replaced'));
     await page.getByRole('heading', { name: 'Links', exact: true }).waitFor();
+    await expect.poll(() => page.locator('.connection').innerText()).toBe('Live');
     const { apiToken: tokens } = dashboard.hub().store.prisma;
     await tokens.updateMany({ where: { name: 'replaced' }, data: { expiresAt: new Date() } });
     await page.getByLabel('Token').fill(await createViewer('Grace', 'TEACHER'));
-    await page.getByRole('button', { name: 'Sign in' }).click();
+    await pressInDialog(page, 'Sign in');
     await expect.poll(() => new URL(page.url()).pathname).toBe('/classes');
     await page.context().close();
   });
@@ -124,7 +122,7 @@ describe('dashboard with token authentication', () => {
     const page = await signIn('/clusters/alpha', apiToken);
     await page.getByRole('button', { name: 'Scan now' }).waitFor();
     await page.reload();
-    await page.getByText('valid for 729d').waitFor();
+    await page.getByText(/Valid for 7\d\dd/).waitFor();
     await page.getByRole('button', { name: 'Pause replication' }).click();
     await page.getByText('by API_TOKEN').waitFor();
     await page.locator('[popovertarget=you]').click();

@@ -11,6 +11,8 @@ import {
 } from '../live/outcome.ts';
 import { refetchAllAfterChange } from '../live/queries.ts';
 import { attempt } from './attempt.ts';
+import { wordOutcome } from './field-errors.ts';
+import { useFormFields } from './form-errors.tsx';
 import { showOutcome } from './toasts.tsx';
 
 /**
@@ -29,9 +31,13 @@ const createKey = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 const conflictMessage =
   'Your earlier request took effect, but without your latest changes. Submit again only if you want both.';
 
-/** Returns a function that runs an action and reports its outcome, along with the busy state and the latest failure. */
+/**
+ * Returns a function that runs an action and reports its outcome, along with the busy state and the latest failure.
+ * A toast uses the labels of `fields`, which a caller that renders a form passes to `FormErrors`.
+ */
 export function useAction({ showsFailure = false }: ActionOptions = {}) {
   const [state, setState] = useState({ isBusy: false, failure: succeeded });
+  const fields = useFormFields();
   const key = useRef(createKey());
   const mayHaveTakenEffect = useRef(false);
   const isMounted = useRef(true);
@@ -43,6 +49,8 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
    */
   const run = async (action: Action, success?: string): Promise<Outcome> => {
     setState({ isBusy: true, failure: succeeded });
+    // The action may remove the form.
+    const labels = fields.peek();
     const response = await attempt(() => action({ idempotencyKey: key.current }));
     const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
     const reworded = mayHaveTakenEffect.current ? toRepetitionOutcome(response) : response;
@@ -52,7 +60,7 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
     else if (isConflict || isStale(outcome) || !hasFailed(outcome)) mayHaveTakenEffect.current = false;
     // The user may have closed the form in the meantime.
     const isShownInForm = showsFailure && isMounted.current && hasFailed(outcome);
-    if (!isShownInForm) showOutcome(outcome, success);
+    if (!isShownInForm) showOutcome(wordOutcome(outcome, labels), success);
     else if (outcome.runNumbers?.length)
       showOutcome({ ...succeeded, runNumbers: outcome.runNumbers }, 'Only a part of the work has started.');
     setState({ isBusy: isStale(outcome), failure: isShownInForm ? outcome : succeeded });
@@ -64,7 +72,7 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
   };
   const clear = () =>
     setState((before) => (hasFailed(before.failure) ? { ...before, failure: succeeded } : before));
-  return { ...state, run, clear };
+  return { ...state, fields, run, clear };
 }
 
 interface ActionButtonProps {

@@ -1,6 +1,6 @@
 /** Assigns the server's errors to the fields of a form, and puts them into the form's own words. */
 import { endSentence } from '../../domain/sentence.ts';
-import type { FieldError } from '../live/outcome.ts';
+import type { FieldError, Outcome } from '../live/outcome.ts';
 
 export interface FormField {
   /** The field's path in the mutation input, such as `limits.perCluster`. */
@@ -31,6 +31,15 @@ export function wordError(error: FieldError, fields: readonly FormField[]): stri
   const labelled = replaceKeys(text, fields);
   const isPredicate = /^(?:must|is|has|cannot|needs|contains|does) /.test(labelled);
   return field && isPredicate ? endSentence(`${field.label} ${labelled}`) : labelled;
+}
+
+/** Puts an outcome into a form's words, for a place outside the form. */
+export function wordOutcome(outcome: Outcome, fields: readonly FormField[]): Outcome {
+  return {
+    ...outcome,
+    userErrors: outcome.userErrors.map((error) => ({ ...error, message: wordError(error, fields) })),
+    warnings: outcome.warnings?.map((warning) => replaceKeys(warning, fields)),
+  };
 }
 
 /** Replaces keys such as `keep.days` and `allowFullClones` by their labels. A key such as `pool` is an ordinary word too. */

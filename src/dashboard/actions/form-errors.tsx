@@ -19,12 +19,24 @@ interface FormState {
 
 const FormContext = createContext<FormState | undefined>(undefined);
 
+interface FormErrorsProps {
+  readonly outcome: Outcome;
+  /** The `fields` of the form's action, if that is created outside this component. */
+  readonly fields?: FormState['fields'];
+  readonly children: ComponentChildren;
+}
+
 /** Shows each error at the field that it refers to. A `Feedback` among the children shows the others. */
-export function FormErrors({ outcome, children }: { outcome: Outcome; children: ComponentChildren }) {
-  const fields = useSignal<readonly RenderedField[]>([]);
-  return (
-    <FormContext.Provider value={{ errors: outcome.userErrors, fields }}>{children}</FormContext.Provider>
-  );
+export function FormErrors({ outcome, fields, children }: FormErrorsProps) {
+  const own = useSignal<readonly RenderedField[]>([]);
+  const state = { errors: outcome.userErrors, fields: fields ?? own };
+  return <FormContext.Provider value={state}>{children}</FormContext.Provider>;
+}
+
+/** Returns the fields of the enclosing form. Outside a form, returns a list for `FormErrors` to fill. */
+export function useFormFields(): FormState['fields'] {
+  const own = useSignal<readonly RenderedField[]>([]);
+  return useContext(FormContext)?.fields ?? own;
 }
 
 /** Returns the errors that no field of the enclosing form shows, in the form's words. */

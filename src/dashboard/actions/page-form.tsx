@@ -26,14 +26,14 @@ interface PageFormProps {
 /** Renders a form that fills a page, with its preview beside it. The draft is discarded when the action succeeds. */
 export function PageForm(props: PageFormProps) {
   const { fields, children, draft, preview, start, isIncomplete, success, action } = props;
-  const { isBusy, failure, run, clear } = useAction({ showsFailure: true });
+  const { isBusy, failure, fields: labels, run, clear } = useAction({ showsFailure: true });
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     if (!hasFailed(await run(action, success))) draft.discard();
   };
   return (
     <form class="beside" onInput={clear} onSubmit={(event) => void submit(event)}>
-      <FormErrors outcome={combineOutcomes(failure, preview)}>
+      <FormErrors outcome={combineOutcomes(failure, preview)} fields={labels}>
         {fields}
         <aside class="card">
           <section aria-live="polite">

@@ -54,7 +54,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const { nameToConfirm, hasWork, submit, describe, onClose } = props;
   const [typed, setTyped] = useState('');
   const { unsaved, markEdited } = useEdited();
-  const { isBusy, failure, run, clear } = useAction({ showsFailure: true });
+  const { isBusy, failure, fields, run, clear } = useAction({ showsFailure: true });
   const isOpening = useRef(true);
   const preview = usePreview(inputs, {
     load: () => submit({ dryRun: true, idempotencyKey: null }),
@@ -96,7 +96,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   return (
     <Sheet title={title} unsaved={unsaved} onClose={onClose} actions={action}>
       {(hasChanges || (plan === null && !hasFailed(preview))) && <DataLossWarning text={warning} />}
-      <FormErrors outcome={combineOutcomes(failure, preview)}>
+      <FormErrors outcome={combineOutcomes(failure, preview)} fields={fields}>
         <div onInput={edit}>{children}</div>
         <div aria-live="polite">
           <PreviewFeedback preview={preview} failure={failure} />
@@ -131,7 +131,7 @@ export interface FormSheetProps extends ConfirmationProps {
 /** Shows a form or confirmation dialog that closes when its action succeeds. */
 export function FormSheet(props: FormSheetProps) {
   const { title, start, warning, success, children, digest, action, onClose } = props;
-  const { isBusy, failure, run } = useAction({ showsFailure: true });
+  const { isBusy, failure, fields, run } = useAction({ showsFailure: true });
   const { unsaved, markEdited } = useEdited();
   const form = useId();
   const [pinned, setPinned] = useState<{ digest?: string }>({});
@@ -151,7 +151,7 @@ export function FormSheet(props: FormSheetProps) {
   return (
     <Sheet title={title} unsaved={unsaved} onClose={onClose} actions={button}>
       <DataLossWarning text={warning} />
-      <FormErrors outcome={failure}>
+      <FormErrors outcome={failure} fields={fields}>
         <form id={form} onInput={markEdited} onSubmit={(event) => void submit(event)}>
           {children}
         </form>

@@ -55,6 +55,7 @@ export {
   type ScanFeatures,
   type ScanListener,
 } from './runtime.ts';
+export { digestPlan } from './confirmed-requests.ts';
 export { followOwnDelivery } from './deliveries.ts';
 export { readStoredCluster } from './plan-input.ts';
 export { createReplicationRunHandler } from './run.ts';

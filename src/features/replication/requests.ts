@@ -26,10 +26,15 @@ import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
 import type { ReplicationRequest } from './types.ts';
 
-/** Queues a replication run for each cluster that the request applies to. See `Replicator.request`. */
+/**
+ * Queues a replication run for each cluster that the request applies to. See `Replicator.request`.
+ *
+ * @param assertAllowed - Throws to refuse the request. A repeated request skips it, and gets the first one's runs.
+ */
 export async function requestReplication(
   engine: ReplicationRuntime,
   request: ReplicationRequest,
+  assertAllowed?: () => void,
 ): Promise<RunRow[]> {
   const ids = request.clusterId === undefined ? [...engine.clusters.keys()] : [request.clusterId];
   const requested = ids.map((id) => getCluster(engine, id));
@@ -39,6 +44,7 @@ export async function requestReplication(
     engine,
     { key: idempotencyKey, mutation: 'replicate', input },
     async (database) => {
+      assertAllowed?.();
       const runs: RunRow[] = [];
       for (const { id } of clusters)
         runs.push(await joinOrQueue(engine, database, { clusterId: id, request }));

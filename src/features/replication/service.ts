@@ -4,6 +4,7 @@ import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.t
 import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
 import { createWorkStarter } from './automatic-runs.ts';
 import { planBase } from './base-plans.ts';
+import { requestConfirmedReplication } from './confirmed-requests.ts';
 import { recordDelivery } from './deliveries.ts';
 import { readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
@@ -11,7 +12,6 @@ import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { recoverTemplate } from './recover.ts';
 import { scanAndRefresh } from './refresh.ts';
 import { removeReplicas } from './removal-requests.ts';
-import { requestReplication } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { readSchedule } from './timers.ts';
 import type { Replicator } from './types.ts';
@@ -23,7 +23,7 @@ export function createReplicator(
 ): Replicator {
   return {
     scan: (clusterId, vmids) => scanClusters(engine, clusterId, vmids),
-    request: (request) => requestReplication(engine, request),
+    request: (request) => requestConfirmedReplication(engine, request),
     startOutstandingWork: createWorkStarter(engine),
     recordDelivery: (clusterId) => recordDelivery(engine, clusterId),
     plan: (request) => previewPlan(engine, request),

@@ -194,12 +194,13 @@ export interface Replicator {
   scan(clusterId?: string, vmids?: readonly number[]): Promise<ClusterScanned[]>;
   /**
    * Queues a run for each requested cluster, or extends a run that is already queued. Skips a cluster if Proxmox
-   * shows that none of `vmids` is a template there.
+   * shows that none of `vmids` is a template there. `expectedDigest` is the `digestPlan` of the cluster's preview.
    *
+   * @throws {HubError} `STATE_CHANGED`
    * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
    * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long
    */
-  request(request: ReplicationRequest): Promise<RunRow[]>;
+  request(request: ReplicationRequest & Confirmed): Promise<RunRow[]>;
   /** Queues a run in each of this server's clusters that has a copy, update or transfer to make now. */
   startOutstandingWork(): Promise<void>;
   /** Records that a link has delivered or updated a template in a cluster (see `deliveries.ts`). */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findField, wordError } from '../../../src/dashboard/actions/field-errors.ts';
+import { findField, wordError, wordOutcome } from '../../../src/dashboard/actions/field-errors.ts';
 
 const fields = [
   { name: 'name', label: 'Name' },
@@ -31,4 +31,15 @@ test.each([
   [null, 'Set allowFullClones. See name.example.', 'Set “Allow full clones”. See name.example.'],
 ])('an error at %s with the message %j reads %j', (path, message, expected) => {
   expect(wordError(toError(path, message), fields)).toBe(expected);
+});
+
+test('an outcome has the labels in its errors and its warnings', () => {
+  const outcome = {
+    userErrors: [toError('input.name', 'name: is required')],
+    warnings: ['Check vmidRange.first'],
+  };
+  expect(wordOutcome(outcome, fields)).toMatchObject({
+    userErrors: [{ message: 'Name is required.' }],
+    warnings: ['Check “First VMID”'],
+  });
 });

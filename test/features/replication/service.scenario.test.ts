@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { digestPlan } from '../../../src/features/replication/index.ts';
 import { measureStep, measureRun } from '../../../src/jobs/progress.ts';
 import type { StepRow } from '../../../src/jobs/rows.ts';
 import {
@@ -39,6 +40,19 @@ test('a dry run returns the plan and clones nothing', async () => {
   );
   expect(line).toMatchObject({ state: 'WAITING', method: 'LINKED_MIGRATE', sourceNode: 'pve1' });
   expect(environment.simulator.state().clusters[0]?.counts.clones).toBe(0);
+});
+
+test('a confirmed request is refused if its plan has changed, unless it repeats an accepted one', async () => {
+  const scope = { clusterId, vmids: [9000] };
+  const [expectedDigest] = ((await environment.drive(server.replicator.plan(scope))) ?? []).map(digestPlan);
+  const confirm = (idempotencyKey: string) =>
+    environment.drive(
+      server.replicator.request({ ...scope, trigger: 'MUTATION', expectedDigest, idempotencyKey }),
+    );
+  const [first] = (await confirm('a')) ?? [];
+  await environment.settle(server);
+  expect(await confirm('a')).toMatchObject([{ id: first?.id, stepsDone: 1 }]);
+  await expect(confirm('b')).rejects.toMatchObject({ code: 'STATE_CHANGED' });
 });
 
 test('a repeated replication request reuses the existing run', async () => {

@@ -10,7 +10,7 @@ import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 import { TemplateSheet } from './template-sheet.tsx';
 
-const replicateDocument = graphql(mutation('replicate', 'plans { ...Plan }'), [planFields]);
+const replicateDocument = graphql(mutation('replicate', 'plans { digest ...Plan }'), [planFields]);
 
 type Plans = NonNullable<ResultOf<typeof replicateDocument>['payload']['plans']>;
 
@@ -46,7 +46,8 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
             : { placements: vmids.map((vmid) => ({ vmid, node })) };
         const key = `${idempotencyKey} ${clusterId}`;
         const input = { clusterId, ...selection, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
-        return mutate(replicateDocument, input);
+        const expectedDigest = confirmed?.find((plan) => plan.clusterId === clusterId)?.digest;
+        return mutate(replicateDocument, { ...input, expectedDigest });
       }),
     );
     return { ...combineOutcomes(...results), plan: results.flatMap(({ plans }) => plans ?? []) };

@@ -70,6 +70,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
         'Whether to repeat failed copies, updates and transfers now, without waiting for their next attempt.',
     }),
     dryRun: dryRunField(t, 'Whether to return the replication plan without making any changes.'),
+    expectedDigest: expectedDigestField(t, 'The `digest` of the plan of a dry run. Requires `clusterId`'),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -78,14 +79,14 @@ defineMutation('replicate', {
   type: ReplicatePayload,
   args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
   description:
-    'Creates missing replicas in the background, and returns without waiting for them. Subscribe to `replicationRun` for progress.\n\nUser errors: `INVALID_INPUT`, `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND` (also for the VMID of a replica), `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT` and `OFFLINE`. An unreachable cluster or a failed copy is reported in the run or plan instead.',
+    'Creates missing replicas in the background, and returns without waiting for them. Subscribe to `replicationRun` for progress.\n\nUser errors: `INVALID_INPUT`, `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND` (also for the VMID of a replica), `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`, `STATE_CHANGED` and `OFFLINE`. An unreachable cluster or a failed copy is reported in the run or plan instead.',
   run: ({ input }, context) => replicate(input, context),
 });
 
 /**
  * Queues a run for each requested cluster or, in a dry run, returns the plans.
  *
- * @throws {MutationError} `OFFLINE`, or `INVALID_INPUT` from `validatePlacements`
+ * @throws {MutationError} `OFFLINE`, or `INVALID_INPUT` from `validateScope`
  * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
  * @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long
  */
@@ -94,32 +95,31 @@ async function replicate(
   context: GraphqlContext,
 ): Promise<ReplicateResult> {
   const replicator = requireService(context, 'replicator');
-  validatePlacements(input);
-  const { placements: places, dryRun, idempotencyKey, ...filters } = dropNulls(input);
+  validateScope(input);
+  const { placements: places, dryRun, idempotencyKey, expectedDigest, ...filters } = dropNulls(input);
   const request = { ...filters, places };
   if (dryRun) return { runs: [], plans: await replicator.plan(request) };
   const { trigger } = context;
-  return { runs: await replicator.request({ ...request, trigger, idempotencyKey }), plans: null };
+  return {
+    runs: await replicator.request({ ...request, trigger, idempotencyKey, expectedDigest }),
+    plans: null,
+  };
 }
 
 /**
- * Validates the `placements` input field.
+ * Validates the fields that apply to one cluster.
  *
- * @throws {MutationError} `INVALID_INPUT` if the field is used without `clusterId` or with other filters.
+ * @throws {MutationError} `INVALID_INPUT` if `clusterId` is missing, or `placements` is used with other filters.
  */
-function validatePlacements({
-  placements,
-  clusterId,
-  vmids,
-  nodes,
-}: typeof ReplicateInput.$inferInput): void {
-  if (!placements) return;
-  if (!clusterId)
-    throw new MutationError('INVALID_INPUT', '"clusterId" is required with "placements".', [
-      'input',
-      'clusterId',
-    ]);
-  if (vmids || nodes)
+function validateScope(input: typeof ReplicateInput.$inferInput): void {
+  const { placements, clusterId, vmids, nodes } = input;
+  for (const name of ['placements', 'expectedDigest'] as const)
+    if (input[name] && !clusterId)
+      throw new MutationError('INVALID_INPUT', `"clusterId" is required with "${name}".`, [
+        'input',
+        'clusterId',
+      ]);
+  if (placements && (vmids || nodes))
     throw new MutationError('INVALID_INPUT', '"placements" cannot be combined with "vmids" or "nodes".', [
       'input',
       'placements',

@@ -1,10 +1,11 @@
 import type { ObjectFieldBuilder } from '@pothos/core';
-import type {
-  DeferredRemoval,
-  PlanPreview,
-  PlanLine,
-  RemainingGroup,
-  ReplicaRemoval,
+import {
+  digestPlan,
+  type DeferredRemoval,
+  type PlanPreview,
+  type PlanLine,
+  type RemainingGroup,
+  type ReplicaRemoval,
 } from '../../../features/replication/index.ts';
 import { builder, defineEnum } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
@@ -179,6 +180,10 @@ export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan')
     warnings: t.exposeStringList('warnings', {
       description:
         'Warnings about the policy, for example that it refers to a name that does not exist in the cluster.',
+    }),
+    digest: t.string({
+      description: 'Identifies the copies and removals. See `expectedDigest` in `replicate`.',
+      resolve: digestPlan,
     }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
