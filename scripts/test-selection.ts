@@ -60,6 +60,7 @@ export const gateTests = {
     'graphql/schema/server/activity-readers.',
     'inventory/early-stop.',
   ],
+  'the response cache': ['server/response/{cache-properties,cached-responses}.', 'store/dependencies.'],
   'the simulator against the recordings of real servers': ['campaigns/contract/*.scenario.'],
   'what changes when Proxmox VE is upgraded': ['app/proxmox-upgrade/'],
   'failing sockets, and restarts': [

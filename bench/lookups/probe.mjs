@@ -23,7 +23,7 @@ let skippedMs = 0;
 Date.now = () => readRealTime() + skippedMs;
 
 process.on('message', () => {
-  // Skipping a second keeps each measurement from sharing the answers of the one before it.
+  // Version 0.14 shares the results of equal lookups within a second, whatever their URL.
   skippedMs += 1000;
   const { user, system } = process.cpuUsage();
   process.send({ cpuMs: (user + system) / 1000, statements });

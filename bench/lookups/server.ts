@@ -21,7 +21,7 @@ export type Cost = z.output<typeof costSchema>;
 export interface LookupServer {
   /** Sends a GraphQL request. @throws {Error} if any of its fields is null or fails. */
   ask(body: string): Promise<void>;
-  /** Returns what the server spends during `work`, which shares no answer with earlier requests. */
+  /** Returns what the server spends during `work`, which shares no response with earlier requests. */
   measure(work: () => Promise<unknown>): Promise<Cost>;
   /** Writes to the server's database. This takes SQL, because our Prisma client does not fit an earlier schema. */
   write(sql: string): void;
@@ -69,6 +69,7 @@ export async function startServer(checkout: string, scanned: string): Promise<Lo
   });
   await waitFor(async () => (await fetch(`${url}/readyz`)).ok || undefined);
   const database = new Database(join(folder, 'hub.db'));
+  let measurements = 0;
   const readCost = async () => {
     child.send('cost');
     return costSchema.parse((await once(child, 'message'))[0]);
@@ -76,11 +77,14 @@ export async function startServer(checkout: string, scanned: string): Promise<Lo
   return {
     ask: async (body) => {
       const headers = { 'content-type': 'application/json' };
-      const response = await fetch(`${url}/graphql`, { method: 'POST', headers, body });
+      // The URL is part of the cache key, so no response from an earlier measurement is reused.
+      const target = `${url}/graphql?measurement=${measurements}`;
+      const response = await fetch(target, { method: 'POST', headers, body });
       const text = await response.text();
       if (!response.ok || /"errors":|:null/.test(text)) throw new Error(`${body} was answered with ${text}`);
     },
     measure: async (work) => {
+      measurements += 1;
       const before = await readCost();
       await work();
       const after = await readCost();

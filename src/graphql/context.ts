@@ -4,6 +4,7 @@ import type { Caller } from '../access/caller.ts';
 import type { ManualTrigger } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
+import type { CacheMiss } from './cache/recording.ts';
 import { Budget, maxWork } from './execution/budget.ts';
 import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
@@ -17,7 +18,7 @@ export interface ClientConnection {
   readonly disconnect?: () => void;
 }
 
-export interface ContextOptions extends ClientConnection {
+export interface ContextOptions extends ClientConnection, CacheMiss {
   /** The database, restricted to the caller's access scope. */
   readonly store: Store;
   readonly services: Services;

@@ -43,8 +43,6 @@ type Variables = Readonly<Record<string, unknown>>;
 type Execute = (source: string, variables: Variables) => Promise<ExecutionResult>;
 
 export interface RestRoute {
-  /** The SQL tables that the response depends on. Without them, the response is not cached. */
-  readonly tables?: readonly string[];
   /**
    * Validates a request. Requests with equal `input` get the same response from `load`.
    * @throws {ParameterError} If a parameter is missing or invalid.
@@ -55,31 +53,20 @@ export interface RestRoute {
   };
 }
 
-const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
-const lookupTables = [...templateTables, 'revoked_builds', 'replication_steps'];
-/** The tables that decide which of several namesakes serves a node. */
-const mergeTables = ['replication_policies', 'storages', 'families', 'family_versions', 'family_channels'];
-
 /** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
 export const restRoutes: Readonly<Record<string, RestRoute>> = {
-  '/api/templates': createRoute(readListFilter, listTemplates, templateTables),
-  '/api/templates/nodes': createRoute(readOriginal, showNodes, [...lookupTables, ...mergeTables]),
-  '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
-  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, [
-    ...lookupTables,
-    ...mergeTables,
-  ]),
-  // A scheduled revocation, or the end of a waiting period, changes this response without a write.
+  '/api/templates': createRoute(readListFilter, listTemplates),
+  '/api/templates/nodes': createRoute(readOriginal, showNodes),
+  '/api/templates/stats': createRoute(readCluster, showStats),
+  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName),
   '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
 };
 
 function createRoute<Input>(
   readInput: (request: RestRequest) => Input,
   load: (input: Input, execute: Execute) => Promise<RestResponse>,
-  tables?: readonly string[],
 ): RestRoute {
   return {
-    tables,
     read: (request) => {
       const input = readInput(request);
       return { input, load: (execute) => load(input, execute) };

@@ -9,7 +9,7 @@ import { LRUCache } from 'lru-cache';
 import { Registry } from 'prom-client';
 import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
 import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
-import { createContext, type ClientConnection } from '../graphql/context.ts';
+import { createContext, type ContextOptions } from '../graphql/context.ts';
 import { maxRequestBytes } from '../graphql/execution/input-limits.ts';
 import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
@@ -41,7 +41,7 @@ import { metricsRoute } from './routes/metrics.ts';
 import { apiRoutes, openapiRoute } from './routes/rest.ts';
 import { traceRequests } from './tracing.ts';
 
-/** Size of the REST response cache. A list of 50,000 templates takes about 13 MB. */
+/** Size of the response cache. A list of 50,000 templates takes about 13 MB. */
 const defaultCacheBytes = 24_000_000;
 /** Maximum length of a percent-encoded path parameter. */
 const maxParamLength = 8000;
@@ -56,12 +56,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const registry = options.registry ?? new Registry();
   const storeMetrics = createStoreMetrics({ store, clock, logger, registry });
   const metrics = createServerMetrics(registry, storeMetrics.refresh);
-  const probes = {
-    store,
-    services,
-    clock,
-    checkMigrations: createMigrationCheck(store),
-  };
+  const probes = { store, services, clock, checkMigrations: createMigrationCheck(store) };
   installRawBodyParser(app);
   installEncoding(app);
   installErrorHandlers(app, logger);
@@ -77,35 +72,38 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const isDemo = settings.demoExample !== undefined;
   const server = createServerState({ store, clock, graphiql, isDemo, settings: settings.displayedSettings });
   const storeFor = createScopedStoreCache(store);
-  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, connection?: ClientConnection) =>
-    createContext({
-      caller: request.caller,
-      clientAddress: request.ip,
-      requestId: request.id,
-      audit,
-      unlimited,
-      trigger: 'MUTATION',
-      ...connection,
-      store: storeFor(request.caller),
-      services,
-      clock,
-      server,
-    });
+  const createContextFor =
+    (unlimited: boolean) => (request: FastifyRequest, extra: Partial<ContextOptions>) =>
+      createContext({
+        caller: request.caller,
+        clientAddress: request.ip,
+        requestId: request.id,
+        audit,
+        unlimited,
+        trigger: 'MUTATION',
+        ...extra,
+        store: storeFor(request.caller),
+        services,
+        clock,
+        server,
+      });
 
   const yoga = createServerYoga(options, mutations);
+  const cache = createResponseCache({
+    revision: store.revision,
+    clock,
+    maxBytes: settings.cacheBytes ?? defaultCacheBytes,
+    countLookup: metrics.countLookup,
+  });
   void app.register(graphqlRoute, {
     yoga,
+    cache,
     clock,
     closing,
     createContext: createContextFor(false),
     streamGuard: createStreamGuard({ clock, authenticate }),
     streamLimiter: createStreamLimiter(settings.streams ?? defaultLimits.streams),
     graphiql,
-  });
-  const cache = createResponseCache({
-    revision: store.revision,
-    maxBytes: settings.cacheBytes ?? defaultCacheBytes,
-    countLookup: metrics.countLookup,
   });
   void app.register(apiRoutes, { yoga, cache, createContext: createContextFor(true) });
   void app.register(healthRoutes, probes);

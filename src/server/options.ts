@@ -40,7 +40,7 @@ export interface ServerSettings {
   readonly demoExample?: GraphiqlExample;
   /** Whether schema introspection is allowed. Default true. */
   readonly introspection?: boolean;
-  /** Maximum size of the REST response cache, in bytes. A value of 0 disables the cache. Default: 24 MB. */
+  /** Maximum size of the response cache, in bytes. A value of 0 disables the cache. Default: 24 MB. */
   readonly cacheBytes?: number;
   /** The configuration shown to administrators, with secrets redacted. */
   readonly displayedSettings?: readonly SettingView[];

@@ -6,6 +6,7 @@ import { noNotifications, type CreatePrisma, type Notifications, type StoreBacke
 import type { ChangeFeed } from './change-feed.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
 import type { Database } from './database.ts';
+import { recordBatchedReads } from './dependencies.ts';
 import { DatabaseError, explainPostgresqlError, explainSqliteError } from './errors.ts';
 import { readBundledMigrations } from './migrations.ts';
 import { retryTransaction } from './retry.ts';
@@ -96,7 +97,7 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const backend = await openBackend(location, options);
   const { prisma, revision, changes, notifications, appliedMigrations, writes } = backend;
   return {
-    prisma,
+    prisma: recordBatchedReads(prisma),
     provider: location.provider,
     tables: readTables(),
     appliedMigrations,

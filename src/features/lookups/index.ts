@@ -20,4 +20,3 @@ export { getBaseRevision } from './plan/bases.ts';
 export type { Distribution } from './plan/distribution.ts';
 export type { Resolution, ResolutionFacts, ResolutionRequest, ServableTemplate } from './plan/types.ts';
 export { findServable, loadSharedStorageCheck, whereCluster } from './servable.ts';
-export { shareLookup } from './shared-answers.ts';

@@ -7,9 +7,10 @@ import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import { inTurns } from '../../lib/concurrency.ts';
 import { ShutdownError } from '../../lib/shutdown.ts';
-import type { FeedEntryKind } from '../../store/change-feed.ts';
+import { feedTriggers, type FeedEntryKind } from '../../store/change-feed.ts';
 import { chunk } from '../../store/chunk.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
+import { addDependencies, recordDependencies } from '../../store/dependencies.ts';
 import type { Store } from '../../store/store.ts';
 import { createTemplateReader, listChangedTemplateIds } from './changed-templates.ts';
 import { evaluateCluster, type ClusterEvaluation, type Evaluation } from './evaluate.ts';
@@ -37,6 +38,14 @@ interface Cache {
 }
 
 const caches = new WeakMap<object, Cache>();
+
+/** Only a write to one of these tables can invalidate an evaluation. */
+const feedTables = new Set(feedTriggers.map(({ table }) => table));
+
+/** Returns when an evaluation changes without a write, in epoch milliseconds, or Infinity. */
+function findExpiry({ changesAt, evaluation }: CachedEvaluation): number {
+  return Math.min(changesAt, ...evaluation.clusters.map((cluster) => cluster.changesAt ?? Infinity));
+}
 
 /** The snapshot from which each cached evaluation was derived. */
 const snapshots = new WeakMap<ClusterEvaluation, ClusterSnapshot>();
@@ -73,12 +82,15 @@ export async function readEvaluation({ store, clock }: EvaluationContext): Promi
   if (!cache.next) {
     cache.next = cache.last.then((cached) => {
       cache.next = undefined;
-      return refresh(root, clock.now(), cached);
+      // The refresh serves all callers, so each of them declares its dependencies below.
+      return recordDependencies(undefined, () => refresh(root, clock.now(), cached));
     });
     // If the refresh fails, its callers get the error, and the next refresh starts with an empty cache.
     cache.last = cache.next.catch(() => undefined);
   }
-  const { evaluation } = await cache.next;
+  const current = await cache.next;
+  const { evaluation } = current;
+  addDependencies(feedTables, findExpiry(current));
   const { clusters = null, ownerId } = store.scope ?? {};
   const visible = ownerId === undefined ? clusters : [];
   return visible
@@ -143,8 +155,7 @@ async function refresh(
   const range = cached && { after: cached.cursor, until: cursor, limit: maxChanges, except: ignoredKinds };
   const changed = cached?.cursor === cursor ? [] : range && (await changes.read(range));
   const isExpired = ({ changesAt = Infinity }: Pick<ClusterEvaluation, 'changesAt'>) => now >= changesAt;
-  if (cached && changed?.length === 0 && ![cached, ...cached.evaluation.clusters].some(isExpired))
-    return { ...cached, cursor };
+  if (cached && changed?.length === 0 && now < findExpiry(cached)) return { ...cached, cursor };
   const databaseId = await readDatabaseId(store);
   const shared = await readCatalog(prisma, now, databaseId);
   const isSameCatalog =

@@ -14,7 +14,7 @@ const slowQueries = new Set(['templateClones']);
 export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
   const deadlines = createDeadlines(clock);
   return {
-    onExecute({ context: { signal }, executeFn, setExecuteFn }) {
+    onExecute({ context: { signal, waitedMs = 0 }, executeFn, setExecuteFn }) {
       setExecuteFn(async (args: ExecutionArgs): Promise<ExecutionResult> => {
         const operation = getOperationAST(args.document, args.operationName);
         const kind = operation?.operation === 'mutation' ? 'mutation' : 'query';
@@ -23,7 +23,9 @@ export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
         );
         const limit = timeLimits[isSlow ? 'mutation' : kind];
         const stop = new AbortController();
-        const release = deadlines.watch(limit, () => stop.abort(timeoutError(kind, limit, isSlow)));
+        const release = deadlines.watch(limit - waitedMs, () =>
+          stop.abort(timeoutError(kind, limit, isSlow)),
+        );
         const onDisconnect = () => stop.abort(disconnectError());
         // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
         signal?.addEventListener('abort', onDisconnect);

@@ -6,6 +6,7 @@ import {
   type GraphQLSchema,
 } from 'graphql';
 import { createYoga, type Plugin, type YogaServerInstance, type YogaServerOptions } from 'graphql-yoga';
+import { useRecording } from '../cache/recording.ts';
 import type { GraphqlContext } from '../context.ts';
 import { createDocumentCache, useDocumentRules } from './documents.ts';
 import { useVariableLimits } from './input-limits.ts';
@@ -43,6 +44,7 @@ export function createGraphqlYoga(options: YogaOptions): Yoga {
       ...plugins,
       useVariableLimits(),
       useCostLimit(schema, { names: introspection }),
+      useRecording(schema),
     ],
     parserAndValidationCache: {
       documentCache: createDocumentCache<DocumentNode>(),

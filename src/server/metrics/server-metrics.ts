@@ -35,7 +35,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
   });
   const lookups = new Counter({
     name: 'template_hub_response_cache_lookups_total',
-    help: 'Number of REST response cache lookups, by outcome (hit or miss).',
+    help: 'Number of cacheable GraphQL and REST requests, by outcome (hit or miss).',
     labelNames: ['outcome'],
     registers: [registry],
   });

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 import { errorPageHeaders, renderErrorPage, wantsPage, type ErrorPage } from './error-page.ts';
@@ -10,6 +11,14 @@ export interface Reply {
   readonly body: Buffer | string;
   /** What a person in a browser gets instead of the body. */
   readonly page?: ErrorPage;
+}
+
+/** A response that streams server-sent events. */
+export interface EventStream {
+  readonly headers: Reply['headers'];
+  readonly body: AsyncIterable<Uint8Array>;
+  /** Interrupts a subscription, which then closes its connection. The result of a mutation is still sent. */
+  readonly end: () => void;
 }
 
 export const jsonContentType = 'application/json; charset=utf-8';
@@ -40,6 +49,11 @@ export function replyText(status: number, text: string, headers: Reply['headers'
 /** Creates a non-GraphQL error response: `{"error": "…"}`, or a page with that message. */
 export function replyError(status: number, message: string, headers: Reply['headers'] = {}): Reply {
   return { ...replyJson(status, { error: message }, headers), page: { message } };
+}
+
+/** Returns the ETag that Fastify's plugin gives a body. The plugin hashes no response that already has one. */
+export function computeEtag(body: Reply['body']): string {
+  return `W/"${hash('sha1', body, 'base64')}"`;
 }
 
 /** Sends a response. Fastify's plugins then add the ETag and compress the body. */

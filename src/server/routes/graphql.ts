@@ -2,39 +2,34 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import type { ClientConnection, GraphqlContext } from '../../graphql/context.ts';
+import type { CacheMiss } from '../../graphql/cache/recording.ts';
+import type { ContextOptions, GraphqlContext } from '../../graphql/context.ts';
 import type { Yoga } from '../../graphql/execution/yoga.ts';
 import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
 import { bodyLimitOptions } from '../graphql/body-limit.ts';
 import type { StreamLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
-import { replyError, revalidate, sendReply, type Reply } from '../response/reply.ts';
+import type { ResponseCache } from '../response/cache.ts';
+import { replyError, revalidate, sendReply, type EventStream, type Reply } from '../response/reply.ts';
 import { rejectOtherMethods } from './methods.ts';
 
 export interface GraphqlRouteOptions {
   readonly yoga: Yoga;
+  readonly cache: ResponseCache;
   readonly clock: Clock;
   /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
-  createContext(request: FastifyRequest, connection: ClientConnection): GraphqlContext;
+  createContext(request: FastifyRequest, options: Partial<ContextOptions>): GraphqlContext;
   readonly streamGuard: StreamGuard;
   readonly streamLimiter: StreamLimiter;
   /** Whether to redirect browsers to GraphiQL. */
   readonly graphiql: boolean;
 }
 
-/** A response that streams server-sent events. */
-interface EventStream {
-  readonly headers: Reply['headers'];
-  readonly body: AsyncIterable<Uint8Array>;
-  /** Interrupts a subscription, which then closes its connection. The result of a mutation is still sent. */
-  readonly end: () => void;
-}
-
 const allowedMethods = 'GET, HEAD, POST, OPTIONS';
 
-/** Registers /graphql, which delegates to Yoga. */
+/** Registers /graphql, which passes each request that the cache cannot serve to Yoga. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
   const { yoga, clock, closing, streamGuard, streamLimiter } = options;
   const openStreams = new Map<FastifyReply, EventStream>();
@@ -46,20 +41,34 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
     if (options.graphiql && isBrowserNavigation(request))
       return sendReply(reply, redirectToGraphiql(request));
     const ended = new AbortController();
-    const end = () => ended.abort();
     reply.raw.once('close', () => {
-      if (!reply.raw.writableFinished) end();
+      if (!reply.raw.writableFinished) ended.abort();
     });
+    const init = toRequestInit(request);
+    // The key has all that Yoga gets: the document, the operation's name and the variables are in the URL or the body.
+    const key = JSON.stringify([request.scopeKey, request.url, init]);
+    const response = await options.cache(key, (miss) => execute(reply, init, { ended, miss }));
+    return 'status' in response ? sendReply(reply, response) : sendStream(reply, response);
+  }
+
+  async function execute(
+    reply: FastifyReply,
+    init: RequestInit,
+    { ended, miss }: { ended: AbortController; miss: CacheMiss },
+  ): Promise<Reply | EventStream> {
+    const { request } = reply;
     const disconnect = () => {
       if (openStreams.has(reply)) reply.raw.destroy();
     };
-    const hub = options.createContext(request, { signal: ended.signal, disconnect });
-    const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), { hub });
+    const hub = options.createContext(request, { ...miss, signal: ended.signal, disconnect });
+    const response = await yoga.fetch(`http://localhost${request.url}`, init, { hub });
     const { status, body } = response;
     const headers = readHeaders(response);
     if (body && /^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? ''))
-      return sendStream(reply, { headers: { 'x-accel-buffering': 'no', ...headers }, body, end });
-    return sendReply(reply, { status, headers: { ...revalidate, ...headers }, body: await response.text() });
+      return { headers: { 'x-accel-buffering': 'no', ...headers }, body, end: () => ended.abort() };
+    // Yoga can still fail after the execution, as it does for a media type that it cannot produce.
+    if (status !== 200) miss.recording?.refuse();
+    return { status, headers: { ...revalidate, ...headers }, body: await response.text() };
   }
 
   async function sendStream(reply: FastifyReply, stream: EventStream) {

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import type { GraphqlContext } from '../../graphql/context.ts';
+import type { ContextOptions, GraphqlContext } from '../../graphql/context.ts';
 import { executeDocument, type Yoga } from '../../graphql/execution/yoga.ts';
 import { describeRestApi } from '../../rest/openapi.ts';
 import { ParameterError } from '../../rest/parameters.ts';
@@ -20,10 +20,10 @@ import { addReadOnlyRoute } from './methods.ts';
 export interface RestRouteOptions {
   readonly yoga: Yoga;
   readonly cache: ResponseCache;
-  createContext(request: FastifyRequest): GraphqlContext;
+  createContext(request: FastifyRequest, options: Partial<ContextOptions>): GraphqlContext;
 }
 
-/** Registers the /api routes. A response is cached until one of the tables that its route names changes. */
+/** Registers the /api routes. */
 export async function apiRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
   for (const [url, route] of Object.entries(restRoutes))
     addReadOnlyRoute(app, url, async (request) => {
@@ -38,24 +38,22 @@ export async function apiRoutes(app: FastifyInstance, options: RestRouteOptions)
 
 function respond(route: RestRoute, request: FastifyRequest, options: RestRouteOptions): Promise<Reply> {
   const { input, load } = route.read({ ...splitUrl(request.url), accept: request.headers.accept });
+  // The key has the parsed input rather than the URL, so that other spellings cannot multiply a large response.
+  const key = JSON.stringify([request.scopeKey, request.routeOptions.url, input]);
   // A client's disconnect does not cancel the load, because other requests may be waiting for it.
-  const loadReply = async () => {
-    const context = { ...options.createContext(request), allowsUnknownClusters: true };
+  return options.cache(key, async (miss) => {
+    const context = options.createContext(request, { ...miss, allowsUnknownClusters: true });
     return toReply(
       await load((source, variables) => executeDocument(options.yoga, { source, variables, context })),
     );
-  };
-  if (!route.tables) return loadReply();
-  // The key has the parsed input rather than the URL, so that other spellings cannot multiply a large response.
-  const key = JSON.stringify([request.scopeKey, request.routeOptions.url, input]);
-  return options.cache(key, route.tables, loadReply);
+  });
 }
 
 function toReply({ status, json, text, ...response }: RestResponse): Reply {
   const headers = { ...revalidate, ...response.headers };
   if (text !== undefined) return replyText(status, text, headers);
-  // Unlike a string, a Buffer is not copied for each client. The legacy application also ended with a newline.
-  return { status, headers: { 'content-type': jsonContentType, ...headers }, body: Buffer.from(`${json}\n`) };
+  // The legacy application also ended with a newline.
+  return { status, headers: { 'content-type': jsonContentType, ...headers }, body: `${json}\n` };
 }
 
 /** Registers /openapi.json. The document is generated on the first request and reused. */

@@ -3,6 +3,7 @@ import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient as PostgresqlClient } from '../../../prisma/generated/postgresql/client.ts';
 import type { PrismaClient } from '../../../prisma/types.ts';
 import type { StoreBackend } from '../backend.ts';
+import { recordStatements } from '../dependencies.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { retryRead } from '../retry.ts';
 import type { Revision } from '../revision.ts';
@@ -25,7 +26,7 @@ export async function openPostgresql(url: string, options: PostgresqlOptions): P
   const listener = openNotifyListener(url, options.warn);
   const revision = createPostgresqlRevision(listener);
   const writes = { hasFailed: false };
-  const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision, writes);
+  const prisma = createClient(recordStatements(new PrismaPg(createPoolConfig(url))), revision, writes);
   return {
     prisma,
     revision: { ...revision, close: listener.close },

@@ -10,6 +10,7 @@ import {
   restrictToOwner,
 } from '../../lib/file-permissions.ts';
 import type { CreatePrisma, StoreBackend } from '../backend.ts';
+import { recordStatements } from '../dependencies.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';
 import { createSqliteFeed } from './change-feed.ts';
@@ -36,7 +37,7 @@ export async function openSqlite(
     writes.hasFailed = true;
   };
   const adapter = createSqliteAdapter({ file, clock: systemClock, onUnwritable });
-  const prisma = await (options.createPrisma ?? createSqliteClient)(adapter);
+  const prisma = await (options.createPrisma ?? createSqliteClient)(recordStatements(adapter));
   await prisma.$connect();
   const revision = createSqliteRevision(file);
   return {

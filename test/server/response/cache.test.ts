@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { restRoutes } from '../../../src/rest/routes.ts';
+import type { CacheMiss } from '../../../src/graphql/cache/recording.ts';
 import { createResponseCache } from '../../../src/server/response/cache.ts';
+import { ManualClock } from '../../support/manual-clock.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 let hub: StartedHub;
@@ -53,53 +54,120 @@ test.each([
   expect(await read()).not.toContain(name);
 });
 
-test('every table that a REST route names exists', () => {
-  const known = [...hub.store.tables.values()].map(({ name }) => name);
-  for (const { tables = [] } of Object.values(restRoutes))
-    expect(known).toEqual(expect.arrayContaining([...tables]));
-});
+/** What a load does after it has been accepted. By default, it reads the templates. */
+type Work = (miss: CacheMiss) => unknown;
+
+const readTemplates: Work = ({ recording }) => recording?.dependencies.tables.add('templates');
 
 /** Creates a cache whose responses contain the number of the load that produced them. */
 function createCountingCache(maxBytes = 10_000) {
+  const clock = new ManualClock(0);
   let versions = new Map<string, number>();
   let loads = 0;
-  const cache = createResponseCache({
-    revision: { current: () => versions },
-    maxBytes,
-    countLookup: () => undefined,
-  });
+  const lookups: string[] = [];
+  const revision = { current: () => versions };
+  const cache = createResponseCache({ revision, clock, maxBytes, countLookup: (kind) => lookups.push(kind) });
   const write = (table: string) =>
     void (versions = new Map(versions).set(table, (versions.get(table) ?? 0) + 1));
-  const read = async (during?: () => void) => {
-    const response = await cache('key', ['templates'], async () => {
-      loads += 1;
-      during?.();
-      return { status: 200, headers: {}, body: String(loads).padEnd(2000) };
+  const read = async (work = readTemplates, key = 'key') => {
+    const response = await cache(key, async (miss) => {
+      const body = String((loads += 1)).padEnd(2000);
+      miss.recording?.accept();
+      await work(miss);
+      return { status: 200, headers: {}, body };
     });
     return Number(response.body);
   };
-  return { read, write };
+  return { cache, revision, read, write, clock, lookups };
 }
 
 test('a response is reused until one of its tables changes', async () => {
-  const { read, write } = createCountingCache();
+  const { read, write, lookups } = createCountingCache();
   expect(await Promise.all([read(), read()])).toEqual([1, 1]);
   write('leases');
   expect(await read()).toBe(1);
   write('templates');
   expect(await read()).toBe(2);
+  expect(lookups).toEqual(['miss', 'hit', 'hit', 'miss']);
+});
+
+test('a response ends when it expires, or when the clock is set back', async () => {
+  const { read, clock } = createCountingCache();
+  const readAfter = (ms: number) => {
+    clock.skip(ms);
+    return read(({ recording }) =>
+      Object.assign(recording?.dependencies ?? {}, { expiresAt: clock.now() + 10 }),
+    );
+  };
+  expect([await readAfter(0), await readAfter(9), await readAfter(1), await readAfter(-1)]).toEqual([
+    1, 1, 2, 3,
+  ]);
 });
 
 test('a response that was loaded during a write is not reused', async () => {
   const { read, write } = createCountingCache();
-  await read(() => write('templates'));
+  await read((miss) => [readTemplates(miss), write('templates')]);
   expect(await read()).toBe(2);
 });
 
-test('a failed load is not reused', async () => {
+test.each([
+  ['has read', 'templates'],
+  ['will read', 'clusters'],
+])('requests after a write to a table that an earlier load %s share a new load', async (_name, table) => {
+  const { read, write } = createCountingCache();
+  const gate = Promise.withResolvers<undefined>();
+  const earlier = read(async (miss) => {
+    readTemplates(miss);
+    await gate.promise;
+    miss.recording?.dependencies.tables.add('clusters');
+  });
+  write(table);
+  const later = [read(), read()];
+  gate.resolve(undefined);
+  expect(await Promise.all([earlier, ...later])).toEqual([1, 2, 2]);
+});
+
+test('a load is still shared after a write to another table', async () => {
+  const { read, write } = createCountingCache();
+  const earlier = read();
+  write('leases');
+  expect(await Promise.all([earlier, read()])).toEqual([1, 1]);
+});
+
+test('a request waits for an equal one only until that is refused, and learns how long it waited', async () => {
+  const { read, clock } = createCountingCache();
+  const gate = Promise.withResolvers<undefined>();
+  const refused = read(async ({ recording }) => {
+    await clock.sleep(300);
+    recording?.refuse();
+    await gate.promise;
+  });
+  const waiting = read(({ waitedMs }) => expect(waitedMs).toBe(300));
+  await clock.advance(300);
+  expect(await waiting).toBe(2);
+  gate.resolve(undefined);
+  expect([await refused, await read()]).toEqual([1, 3]);
+});
+
+test('a response for which no document was accepted is neither stored nor counted', async () => {
+  const { cache, read, lookups } = createCountingCache();
+  await cache('key', async () => ({ status: 400, headers: {}, body: '0' }));
+  expect(lookups).toEqual([]);
+  expect(await read()).toBe(1);
+});
+
+test('a failed load is neither shared nor reused', async () => {
   const { read } = createCountingCache();
-  await expect(read(() => expect.fail('The database is down'))).rejects.toThrow('down');
-  expect(await read()).toBe(2);
+  const [failed, waiting] = [read(() => expect.fail('The database is down')), read()];
+  await expect(failed).rejects.toThrow('down');
+  expect([await waiting, await read()]).toEqual([2, 3]);
+});
+
+test('nothing is reused while the write counters are unreadable', async () => {
+  const { read, revision } = createCountingCache();
+  await read();
+  revision.current = () => expect.fail('The database is damaged');
+  expect([await read(), await read()]).toEqual([2, 3]);
 });
 
 test.each([0, 2000])('a response does not stay in a cache of %i bytes', async (maxBytes) => {
@@ -107,13 +175,19 @@ test.each([0, 2000])('a response does not stay in a cache of %i bytes', async (m
   expect([await read(), await read()]).toEqual([1, 2]);
 });
 
+test('new responses displace the least recently used one', async () => {
+  const { read } = createCountingCache();
+  const loads: number[] = [];
+  for (const key of 'abacab') loads.push(await read(readTemplates, key));
+  expect(loads).toEqual([1, 2, 1, 3, 1, 4]);
+});
+
 test('a small cached body does not keep a larger block of memory alive', async () => {
-  const { revision } = hub.store;
-  const cache = createResponseCache({ revision, maxBytes: 10_000, countLookup: () => undefined });
-  const slice = Buffer.alloc(8192, 'abc').subarray(1, 3);
-  const read = () => cache('key', [], async () => ({ status: 200, headers: {}, body: slice }));
-  await read();
-  const { body } = await read();
-  expect(String(body)).toBe('bc');
-  expect(body).toHaveProperty('buffer.byteLength', 2);
+  const { cache } = createCountingCache();
+  const { body } = await cache('key', async ({ recording }) => {
+    recording?.accept();
+    return { status: 200, headers: {}, body: 'bü' };
+  });
+  expect(String(body)).toBe('bü');
+  expect(body).toHaveProperty('buffer.byteLength', 3);
 });

@@ -1,4 +1,4 @@
-import { shareLookup, type Resolution } from '../../../features/lookups/index.ts';
+import { lookUpTemplate, type Resolution } from '../../../features/lookups/index.ts';
 import { RequestError } from '../../errors.ts';
 import { builder, defineEnum } from '../builder.ts';
 
@@ -100,7 +100,7 @@ builder.queryField('resolveTemplate', (t) =>
       const { node, clusterId } = args;
       if (typeof node !== 'string' && typeof clusterId !== 'string')
         throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
-      return shareLookup({ store, channels, now: clock.now() }, { ...selection, node, clusterId });
+      return lookUpTemplate({ store, channels, now: clock.now() }, { ...selection, node, clusterId });
     },
   }),
 );

@@ -1,7 +1,7 @@
 import {
   findDistribution,
   listTemplatesByName,
-  shareLookup,
+  lookUpTemplate,
   whereRemoteCopyOf,
   type Distribution,
   type ServableTemplate,
@@ -43,7 +43,10 @@ builder.queryFields((t) => ({
     description:
       'Returns the `template` of `resolveTemplate(vmid:)`, or null if there is none. An unknown node is an error. So is an ambiguous VMID, which several configured clusters with that node have.',
     resolve: async (query, _parent, args, { store, clock, loaders, services: { channels } }) => {
-      const { instance, reasonCode, reason } = await shareLookup({ store, channels, now: clock.now() }, args);
+      const { instance, reasonCode, reason } = await lookUpTemplate(
+        { store, channels, now: clock.now() },
+        args,
+      );
       if (reasonCode === 'NODE_NOT_FOUND' || reasonCode === 'VMID_AMBIGUOUS')
         throw new RequestError('BAD_USER_INPUT', String(reason));
       return instance && loaders.templates.load({ id: instance.id, query });
