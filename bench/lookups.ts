@@ -9,9 +9,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { z } from 'zod';
-import { scanCluster, startServer, type Cost, type LookupServer, type Size } from './lookups/server.ts';
+import { scanCluster, startServer, type LookupServer, type Size } from './lookups/server.ts';
 import { print } from './scale/rounds.ts';
-import { median } from './support/median.ts';
+import { medianCost, type Cost } from './support/cost.ts';
 
 const { values } = parseArgs({
   options: { sizes: { type: 'string', default: '3x5,16x100,16x600' }, baseline: { type: 'string' } },
@@ -130,10 +130,7 @@ interface Round extends Situation {
 async function measureMedian(server: LookupServer, round: Round): Promise<Cost> {
   const samples: Cost[] = [];
   while (samples.length < rounds) samples.push(await measureRound(server, round));
-  return {
-    cpuMs: median(samples.map(({ cpuMs }) => cpuMs)),
-    statements: median(samples.map(({ statements }) => statements)),
-  };
+  return medianCost(samples);
 }
 
 /** Returns the cost per request. */

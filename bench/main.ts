@@ -14,7 +14,7 @@ const server = [...sources, 'compile.ts'];
 const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4'.split(' ');
 const benchmarks = new Map<string, Benchmark>([
   ['reaction', { file: './reaction.ts', builds: server }],
-  ['families', { file: './families.ts', builds: server }],
+  ['breadth', { file: './breadth.ts', builds: [...server, 'build-dashboard.ts'] }],
   ['lookups', { file: './lookups.ts', builds: server }],
   ['busy', { file: './busy.ts', builds: server }],
   ['dashboard', { file: './dashboard.ts', builds: [...server, 'build-dashboard.ts'] }],

@@ -1,31 +1,18 @@
 /** Scans a simulated cluster, and serves the result offline with the build of any checkout. */
-import { execFile, fork } from 'node:child_process';
-import { once } from 'node:events';
+import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import Database from 'better-sqlite3';
-import { z } from 'zod';
 import { startSimulator } from '../../src/simulator/simulator.ts';
 import { password, user } from '../../test/features/replication/support/small-world.ts';
-import { reservePort } from '../../test/support/reserve-port.ts';
 import { buildScaleWorld, type ScaleOptions } from '../scale/world.ts';
-import { stop, waitFor } from '../support/processes.ts';
-import { serverFlags } from '../support/server-command.ts';
+import { startProbedServer, type ProbedServer } from '../support/probed-server.ts';
 
 export type Size = Omit<ScaleOptions, 'clusters'>;
 
-const costSchema = z.object({ cpuMs: z.number(), statements: z.number() });
-export type Cost = z.output<typeof costSchema>;
-
-export interface LookupServer {
+export interface LookupServer extends ProbedServer {
   /** Sends a GraphQL request. @throws {Error} if any of its fields is null or fails. */
   ask(body: string): Promise<void>;
-  /** Returns what the server spends during `work`, which shares no response with earlier requests. */
-  measure(work: () => Promise<unknown>): Promise<Cost>;
-  /** Writes to the server's database. This takes SQL, because our Prisma client does not fit an earlier schema. */
-  write(sql: string): void;
-  stop(): Promise<void>;
 }
 
 const env = {
@@ -55,45 +42,32 @@ export async function scanCluster(checkout: string, size: Size, parent: string):
   }
 }
 
-/** Starts a server on a copy of a folder from `scanCluster`. The server also ends when this process does. */
+/** Starts a server on a copy of a folder from `scanCluster`. */
 export async function startServer(checkout: string, scanned: string): Promise<LookupServer> {
   const folder = mkdtempSync(`${scanned}-server-`);
   cpSync(scanned, folder, { recursive: true });
-  const port = await reservePort();
-  const url = `http://127.0.0.1:${port}`;
-  const child = fork(getCli(checkout), ['serve', '--offline', '--host=127.0.0.1', `--port=${port}`], {
-    cwd: folder,
+  const server = await startProbedServer({
+    cli: getCli(checkout),
+    folder,
     env,
-    execArgv: [...serverFlags, `--import=${join(import.meta.dirname, 'probe.mjs')}`],
-    stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
+    flags: ['--offline'],
+    // Version 0.14 shares the results of equal lookups within a second, whatever their URL.
+    skipMs: 1000,
   });
-  await waitFor(async () => (await fetch(`${url}/readyz`)).ok || undefined);
-  const database = new Database(join(folder, 'hub.db'));
   let measurements = 0;
-  const readCost = async () => {
-    child.send('cost');
-    return costSchema.parse((await once(child, 'message'))[0]);
-  };
   return {
+    ...server,
+    measure: (work) => {
+      measurements += 1;
+      return server.measure(work);
+    },
     ask: async (body) => {
       const headers = { 'content-type': 'application/json' };
       // The URL is part of the cache key, so no response from an earlier measurement is reused.
-      const target = `${url}/graphql?measurement=${measurements}`;
+      const target = `${server.url}/graphql?measurement=${measurements}`;
       const response = await fetch(target, { method: 'POST', headers, body });
       const text = await response.text();
       if (!response.ok || /"errors":|:null/.test(text)) throw new Error(`${body} was answered with ${text}`);
-    },
-    measure: async (work) => {
-      measurements += 1;
-      const before = await readCost();
-      await work();
-      const after = await readCost();
-      return { cpuMs: after.cpuMs - before.cpuMs, statements: after.statements - before.statements };
-    },
-    write: (sql) => void database.exec(`BEGIN IMMEDIATE; ${sql}; COMMIT`),
-    stop: async () => {
-      database.close();
-      await stop(child);
     },
   };
 }

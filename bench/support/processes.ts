@@ -54,15 +54,18 @@ export async function stop(child: ChildProcess): Promise<void> {
 }
 
 /** Polls for up to two minutes until the callback returns a value. */
-export async function waitFor<Result>(poll: () => Promise<Result | undefined>): Promise<Result> {
+export async function waitFor<Result>(
+  poll: () => Promise<Result | undefined>,
+  pauseMs = 1000,
+): Promise<Result> {
   let last: unknown;
-  for (let second = 0; second < 120; second += 1) {
+  for (const deadline = Date.now() + 120_000; Date.now() < deadline;) {
     const result = await poll().catch((error: unknown) => {
       last = error;
       return undefined;
     });
     if (result !== undefined) return result;
-    await setTimeout(1000);
+    await setTimeout(pauseMs);
   }
   throw new Error('The condition was not met within two minutes', { cause: last });
 }

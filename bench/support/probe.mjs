@@ -1,5 +1,5 @@
-// Preloaded into a server with `node --import`. Answers each message with the CPU time and SQL statements so far. This
-// file is JavaScript because Node's TypeScript support adds about 40 MB of memory.
+// Preloaded into a server with `node --import`. Each message advances the clock by `skipMs`, and gets the CPU time and
+// SQL statements so far. This file is JavaScript because Node's TypeScript support adds about 40 MB of memory.
 import { createRequire } from 'node:module';
 
 // The server may belong to another checkout, which has its own driver.
@@ -22,9 +22,8 @@ const readRealTime = Date.now;
 let skippedMs = 0;
 Date.now = () => readRealTime() + skippedMs;
 
-process.on('message', () => {
-  // Version 0.14 shares the results of equal lookups within a second, whatever their URL.
-  skippedMs += 1000;
+process.on('message', ({ skipMs }) => {
+  skippedMs += skipMs;
   const { user, system } = process.cpuUsage();
   process.send({ cpuMs: (user + system) / 1000, statements });
 });
