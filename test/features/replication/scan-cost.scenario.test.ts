@@ -25,8 +25,7 @@ test('families and pending removals add no writes or requests to a scheduled sca
     intervals: { scanMs },
     onRequest: ({ path }) => {
       isScanning ||= path.endsWith('/cluster/status');
-      // Any cluster probes the disks of its originals, a few in each scan (`disk-probes.ts`).
-      if (isScanning && !/\/content\?.*vmid=/.test(path)) counts.requests += 1;
+      if (isScanning) counts.requests += 1;
     },
   });
   onTestFinished(() => lab.close());
@@ -46,5 +45,6 @@ test('families and pending removals add no writes or requests to a scheduled sca
     }),
   );
   await lab.drive(lab.clock.sleep(scanMs));
-  expect(counts).toEqual({ requests: 3, writes: 2 });
+  // Any scan reads the status, the resources and the version. This one also probes the disk of an original.
+  expect(counts).toEqual({ requests: 4, writes: 2 });
 });
