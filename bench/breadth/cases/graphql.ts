@@ -30,7 +30,7 @@ export function listDocuments({
     'lookup distribution': `{ nodeDistribution(vmid: ${vmid}) { nodes { node vmid } } }`,
 
     'status headline': '{ headline { state text } }',
-    'status problems': '{ problems { code summary commands } }',
+    'status problems': '{ problems { code summary } }',
     'status counts': '{ placementCounts { status count } }',
     'status servers': '{ servers { pid clusters { clusterId } } }',
 
