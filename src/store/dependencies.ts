@@ -6,6 +6,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { tableNames } from '../../prisma/generated/table-names.ts';
 import type { PrismaClient } from '../../prisma/types.ts';
+import { toDelegateName } from './tables.ts';
 
 /** What a result was derived from. It stays correct until one of the tables changes, or it expires. */
 export interface Dependencies {
@@ -66,7 +67,7 @@ export function recordStatements(factory: SqlDriverAdapterFactory): SqlDriverAda
 }
 
 const delegateNames: ReadonlySet<string | symbol> = new Set(
-  tableNames.map(({ model }) => model.charAt(0).toLowerCase() + model.slice(1)),
+  tableNames.map(({ model }) => toDelegateName(model)),
 );
 
 const delegateHandler: ProxyHandler<object> = {

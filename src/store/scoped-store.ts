@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/types.ts';
 import { getTableScope, getRowCondition, type TableScope, type AccessScope } from './access-scope.ts';
-import { recordBatchedReads } from './dependencies.ts';
 import type { Store } from './store.ts';
 import { toDelegateName, type Relation, type Tables } from './tables.ts';
 
@@ -24,7 +23,7 @@ export function createScopedStore(store: Store, scope: AccessScope): Store {
     ...store,
     scope,
     unscoped: store.unscoped ?? store,
-    prisma: recordBatchedReads(createScopedClient(prisma, context)),
+    prisma: createScopedClient(prisma, context),
   };
 }
 
