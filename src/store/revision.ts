@@ -11,7 +11,7 @@ export interface TableVersions {
 export interface Revision {
   /** Returns the current table versions, which reflect the committed writes of all processes. */
   current(): TableVersions;
-  /** Reports that this process wrote to the database. Needed by backends that detect writes with a delay. */
+  /** Reports a write that this process has made or seen. Needed by backends that detect writes with a delay. */
   bump(): void;
   close(): Promise<void>;
 }

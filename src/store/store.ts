@@ -27,7 +27,7 @@ export interface Store {
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
   /** Per-table write counters, used to invalidate cached responses. */
-  readonly revision: Pick<Revision, 'current'>;
+  readonly revision: Omit<Revision, 'close'>;
   /** The feed of inserted, updated and deleted rows, used by GraphQL subscriptions. */
   readonly changes: ChangeFeed;
   /** Cross-process notifications. A no-op on SQLite. */

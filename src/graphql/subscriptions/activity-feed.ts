@@ -53,6 +53,8 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
     revision = now;
     if (next === end) return;
     end = next;
+    // The feed can show a write before the counters do, and a subscriber's next query must not miss it.
+    store.revision.bump();
     cache.clear();
     for (const notify of listeners) notify();
   }

@@ -1,5 +1,5 @@
 import { LRUCache } from 'lru-cache';
-import { isUnchanged, type TableVersions } from '../../store/revision.ts';
+import { isUnchanged, type Revision, type TableVersions } from '../../store/revision.ts';
 import type { Store } from '../../store/store.ts';
 import { lockEventTables, readLatestChangeId } from '../../webhooks/fan-out.ts';
 
@@ -20,7 +20,7 @@ export interface SharedRead<Value> {
  * other processes. The value may therefore be stale; use its `versions` to detect later writes.
  */
 export function shareReads<Key extends string | number, Value>(
-  { revision }: Pick<Store, 'revision'>,
+  { revision }: { readonly revision: Pick<Revision, 'current'> },
   tables: readonly string[],
   read: (key: Key) => Promise<Value>,
 ): (key: Key) => SharedRead<Value> {

@@ -8,8 +8,7 @@ import { LRUCache } from 'lru-cache';
 import type { CacheMiss, Recording } from '../../graphql/cache/recording.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Dependencies } from '../../store/dependencies.ts';
-import { isUnchanged, type TableVersions } from '../../store/revision.ts';
-import type { Store } from '../../store/store.ts';
+import { isUnchanged, type Revision, type TableVersions } from '../../store/revision.ts';
 import { computeEtag, type EventStream, type Reply } from './reply.ts';
 
 /**
@@ -23,7 +22,7 @@ export type ResponseCache = <Loaded extends Reply | EventStream>(
 ) => Promise<Loaded | Reply>;
 
 export interface ResponseCacheOptions {
-  readonly revision: Store['revision'];
+  readonly revision: Pick<Revision, 'current'>;
   readonly clock: Pick<Clock, 'now'>;
   /** Total size limit for responses. 0 disables the cache. */
   readonly maxBytes: number;

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
 import { createFamilyService } from '../../../src/features/families/index.ts';
+import { createActivityFeed } from '../../../src/graphql/subscriptions/activity-feed.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 import { waitForOwnWrites } from '../../support/revision.ts';
 import { watchStatements } from '../../support/watch-statements.ts';
@@ -133,6 +134,13 @@ test('a lookup that read before a write is neither shared nor reused after it', 
   mayFinish.resolve(undefined);
   expect(await before).toEqual(found);
   expect(await hub.query(lookup)).toEqual(revoked);
+});
+
+test('after new activity, PostgreSQL must deliver its notifications before a response is reused', async () => {
+  const { store } = hub;
+  const before = store.revision.current();
+  await createActivityFeed({ store, clock }).poll();
+  expect(store.revision.current() === before).toBe(store.provider === 'sqlite');
 });
 
 test('a failure is not reused', async () => {
