@@ -1,5 +1,6 @@
 /** Tests the database connection through PgBouncer in common configurations. */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { minUses } from '../../src/store/postgresql/statement-names.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { startPgbouncer, type Pgbouncer } from '../support/pgbouncer.ts';
@@ -68,6 +69,19 @@ describe('a store connected through PgBouncer', () => {
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('pgbouncer=true'));
     await Promise.all([store.close(), other.close()]);
   });
+
+  it.each(['?pgbouncer=true', ''])(
+    'prepares no statement under transaction pooling, with "%s"',
+    async (query) => {
+      const url = await server.createDatabase(`unprepared_${query.length}`);
+      const store = await openStore({ url: lenient.place(url) + query });
+      await waitUntil(() => store.revision.current() === store.revision.current());
+      const vmids = Array.from({ length: 3 * minUses }, (_, vmid) => vmid);
+      await Promise.all(vmids.map((vmid) => store.prisma.template.findMany({ where: { vmid } })));
+      expect(await store.prisma.$queryRaw`SELECT name FROM pg_prepared_statements`).toEqual([]);
+      await store.close();
+    },
+  );
 
   it('detects table changes under session pooling and logs no warning', async () => {
     const url = await server.createDatabase('session');

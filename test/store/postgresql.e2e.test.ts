@@ -4,6 +4,7 @@ import type { Database } from '../../src/store/database.ts';
 import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { createClientConfig, createPoolConfig } from '../../src/store/postgresql/connection.ts';
 import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
+import { minUses } from '../../src/store/postgresql/statement-names.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -41,6 +42,17 @@ describe('a store on PostgreSQL', () => {
       WHERE table_schema = current_schema() AND data_type = 'text' AND collation_name IS DISTINCT FROM 'C'
       AND table_name NOT IN ('_prisma_migrations', 'changed_rows')`;
     expect(others).toEqual([]);
+    await store.close();
+  });
+
+  it('keeps a frequent read prepared', async () => {
+    const store = await openStore({ url: `${await server.createDatabase('prepared')}?connection_limit=1` });
+    // Statements get names only once the listener has connected.
+    await waitFor(async () => {
+      for (let vmid = 0; vmid < minUses; vmid += 1) await store.prisma.template.findMany({ where: { vmid } });
+      const prepared = await store.prisma.$queryRaw`SELECT statement FROM pg_prepared_statements`;
+      expect(prepared).toEqual([{ statement: expect.stringContaining('FROM "public"."templates"') }]);
+    });
     await store.close();
   });
 

@@ -11,6 +11,7 @@ import { createPostgresqlFeed } from './change-feed.ts';
 import { createPoolConfig } from './connection.ts';
 import { createPostgresqlNotifications, createPostgresqlRevision, openNotifyListener } from './listener.ts';
 import { migratePostgresql } from './migrations.ts';
+import { createStatementNamer } from './statement-names.ts';
 
 export interface PostgresqlOptions extends MigrationOptions {
   readonly migrations: readonly Migration[] | undefined;
@@ -26,7 +27,12 @@ export async function openPostgresql(url: string, options: PostgresqlOptions): P
   const listener = openNotifyListener(url, options.warn);
   const revision = createPostgresqlRevision(listener);
   const writes = { hasFailed: false };
-  const prisma = createClient(recordStatements(new PrismaPg(createPoolConfig(url))), revision, writes);
+  const nameStatement = createStatementNamer();
+  const adapter = new PrismaPg(createPoolConfig(url), {
+    // A prepared statement belongs to a session.
+    statementNameGenerator: (query) => (listener.keepsSessions() ? nameStatement(query) : ''),
+  });
+  const prisma = createClient(recordStatements(adapter), revision, writes);
   return {
     prisma,
     revision: { ...revision, close: listener.close },

@@ -47,6 +47,8 @@ export interface NotifyListener {
    * writes that are older than `staleMs`.
    */
   isUpToDate(): boolean;
+  /** Returns whether a connection is known to keep its session, which it does not behind a pooler in transaction mode. */
+  keepsSessions(): boolean;
   /** Marks the listener as out of date until the notification for a local write has arrived. */
   expectWrite(): void;
   close(): Promise<void>;
@@ -73,6 +75,7 @@ export function openNotifyListener(
       return () => void listeners.delete(listener);
     },
     isUpToDate: () => received === expected && performance.now() - lastHeartbeatAt < staleMs,
+    keepsSessions: () => !isPolling && lastHeartbeatAt > -Infinity,
     expectWrite: () => {
       expected += 1;
       sleeping.abort();
