@@ -2,6 +2,7 @@
 import { createServer, type Server } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { confirmDialog, press, pressInDialog } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 describe('the dashboard', () => {
@@ -14,7 +15,10 @@ describe('the dashboard', () => {
       received.push(String(request.headers['x-template-hub-event']));
       response.writeHead(204).end();
     }).listen(0, '127.0.0.1');
-    dashboard = await openDashboard({ speed: 5, config: { webhookAllowedHosts: ['127.0.0.1'] } });
+    dashboard = await openDashboard({
+      speed: 200,
+      config: { replicateAtStart: false, webhookAllowedHosts: ['127.0.0.1'] },
+    });
     page = await dashboard.open('/');
   });
   afterAll(async () => {
@@ -23,22 +27,28 @@ describe('the dashboard', () => {
   });
 
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
-  const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
   const sheet = () => page.getByRole('dialog');
   const waitForText = (text: string | RegExp) => page.locator('body').getByText(text).first().waitFor();
 
   test('cancels an active run and retries it', async () => {
+    const { replicator, jobs } = dashboard.hub();
+    await replicator?.request({ clusterId: 'beta', trigger: 'MUTATION' });
+    await jobs?.settled();
+    // The run cannot end before it is cancelled.
+    const fault = { kind: 'task-hangs', type: 'qmclone' } as const;
+    await dashboard.simulator.control({ do: 'fault-on', cluster: 'alpha', fault });
+    await replicator?.request({ clusterId: 'alpha', trigger: 'MUTATION' });
     await go('/runs');
     await page
+      .getByRole('region', { name: 'Active runs' })
       .getByRole('link', { name: / to \d nodes$/ })
-      .first()
       .click();
-    await press('Cancel run');
-    await sheet().getByRole('button', { name: 'Cancel run' }).click();
+    await press(page, 'Cancel run');
+    await pressInDialog(page, 'Cancel run');
     await page.locator('.page-header').getByText('Cancelled').waitFor();
-    dashboard.speedUp(200);
-    await press('Retry');
-    await page.locator('.toast', { hasText: 'Retry started.' }).getByRole('link').click();
+    await dashboard.simulator.control({ do: 'fault-off', cluster: 'alpha' });
+    await press(page, 'Retry');
+    await page.getByRole('link', { name: /^Retried as run/ }).click();
     await waitForText('Started by');
     await dashboard.hub().jobs?.settled();
   });
@@ -47,13 +57,13 @@ describe('the dashboard', () => {
     await dashboard.hub().jobs?.settled();
     await go('/');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
-    await press('Remove this replica');
+    await pressInDialog(page, 'Remove this replica');
     await sheet().getByText('1 replica would be removed').waitFor();
-    await sheet().getByRole('button', { name: 'Remove replicas' }).click();
+    await pressInDialog(page, 'Remove replicas');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Missing' }).click();
-    await press('Copy to this node');
+    await pressInDialog(page, 'Copy to this node');
     await sheet().getByText('1 copy, 8 GiB').waitFor();
-    await press('Start replication');
+    await pressInDialog(page, 'Start replication');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
   });
 
@@ -61,13 +71,13 @@ describe('the dashboard', () => {
     await go('/');
     const matrix = page.getByRole('grid', { name: 'beta' });
     await matrix.locator('.cell.state-PRESENT').first().click();
-    await press('Remove this replica');
-    await sheet().getByRole('button', { name: 'Remove replicas' }).click();
+    await pressInDialog(page, 'Remove this replica');
+    await pressInDialog(page, 'Remove replicas');
     await matrix.locator('.cell.state-MISSING').waitFor();
     await go('/clusters/beta');
-    await press('Replicate now');
+    await press(page, 'Replicate now');
     await expect.poll(() => sheet().textContent()).toContain('beta3 is offline');
-    await press('Start replication');
+    await pressInDialog(page, 'Start replication');
     await sheet().waitFor({ state: 'detached' });
     await dashboard.hub().jobs?.settled();
     await page.getByText('Replicate now').waitFor({ state: 'detached' });
@@ -75,9 +85,9 @@ describe('the dashboard', () => {
 
   test('pauses and resumes replication of a cluster', async () => {
     await go('/clusters/alpha');
-    await press('Pause replication');
+    await press(page, 'Pause replication');
     await waitForText('Replication was paused');
-    await press('Resume replication');
+    await press(page, 'Resume replication');
     await page.getByRole('button', { name: 'Pause replication' }).waitFor();
   });
 
@@ -90,19 +100,19 @@ describe('the dashboard', () => {
     expect(await readSource()).toBe('DEFAULT');
     const other = await dashboard.open('/clusters/beta?view=policy');
     await other.getByLabel('Excluded nodes').fill('beta2');
-    await press('Save policy');
+    await press(page, 'Save policy');
     await expect.poll(readSource).toBe('STORED');
     await other.getByText('A setting changed while you were editing').waitFor();
     await other.context().close();
-    await press('Reset policy');
-    await sheet().getByRole('button', { name: 'Reset policy' }).click();
+    await press(page, 'Reset policy');
+    await pressInDialog(page, 'Reset policy');
     await expect.poll(readSource).toBe('DEFAULT');
   });
 
   test('sorts the template list on the server', async () => {
     await go('/templates');
-    await press('VMID');
-    await press('VMID');
+    await press(page, 'VMID');
+    await press(page, 'VMID');
     const { _max: highest } = await dashboard.hub().store.prisma.template.aggregate({ _max: { vmid: true } });
     await expect.poll(() => page.locator('[data-name=VMID]').first().innerText()).toBe(String(highest.vmid));
   });
@@ -111,9 +121,9 @@ describe('the dashboard', () => {
     await go('/templates/alpha/9000');
     const lineage = page.getByRole('region', { name: 'Lineage' });
     await lineage.getByText('2 replicas').waitFor();
-    await press('Remove replicas');
+    await press(page, 'Remove replicas');
     await sheet().getByLabel('Exclude these templates').check();
-    await press('Remove and exclude');
+    await pressInDialog(page, 'Remove and exclude');
     await lineage.getByText('0 replicas').waitFor();
     await go('/');
     await expect.poll(() => page.getByRole('button', { name: /^debian-12 on .*: Excluded/ }).count()).toBe(2);
@@ -139,7 +149,7 @@ describe('the dashboard', () => {
       });
     await defer(7001);
     await go('/clusters/beta');
-    await press('Approve removals');
+    await press(page, 'Approve removals');
     await sheet().getByText('old-7001').waitFor();
     // The card that contains the dialog must not move it off center.
     const { y = 0, height = 0 } = (await sheet().boundingBox()) ?? {};
@@ -147,7 +157,7 @@ describe('the dashboard', () => {
     await defer(7002);
     await store.prisma.cluster.update({ where: { id: 'beta' }, data: { lastScanAt: new Date() } });
     await waitForText('old-7002');
-    await sheet().getByRole('button', { name: 'Approve deletion' }).click();
+    await pressInDialog(page, 'Approve deletion');
     await sheet().waitFor({ state: 'detached' });
     expect(await store.prisma.pendingRemoval.findMany({ orderBy: { vmid: 'asc' } })).toMatchObject([
       { vmid: 7001, needsApproval: false },
@@ -159,10 +169,10 @@ describe('the dashboard', () => {
     const address = receiver.address();
     const port = address !== null && typeof address === 'object' ? address.port : 0;
     await go('/settings?view=webhooks');
-    await press('New webhook');
+    await press(page, 'New webhook');
     await sheet().getByLabel('URL').fill(`http://127.0.0.1:${port}/`);
-    await sheet().getByRole('button').last().click();
-    await press('Test');
+    await confirmDialog(page, 'Save webhook');
+    await press(page, 'Test');
     await waitForText(/^Delivered \(HTTP 204\)/);
     expect(received).toContain('TEST');
   });

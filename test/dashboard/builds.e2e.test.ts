@@ -4,6 +4,7 @@ import { createSimulatedImage } from '../../src/simulator/images.ts';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { startMirror } from '../features/builds/support/mirror.ts';
 import { checkColorSchemes, installAxe } from './support/axe.ts';
+import { confirmDialog, press, pressInDialog } from './support/buttons.ts';
 import { openDashboard } from './support/open-dashboard.ts';
 
 const world = worldSchema.parse({
@@ -35,7 +36,6 @@ test('creates a family from a preset and follows its builds', async () => {
   onTestFinished(() => dashboard.close());
   const page = await dashboard.open('/families', { reducedMotion: 'reduce' });
   await installAxe(page);
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
   const source = page.getByRole('region', { name: 'Settings' });
   const builds = page.getByRole('table', { name: 'Versions' });
   const latest = builds.getByRole('row').filter({ has: page.getByText('latest', { exact: true }) });
@@ -43,7 +43,7 @@ test('creates a family from a preset and follows its builds', async () => {
     expect.soft(await checkColorSchemes(page), name).toEqual([]);
   };
 
-  await press('Add cloud image');
+  await press(page, 'Add cloud image');
   await page.getByText('Use another name or a mirror').click();
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
@@ -55,12 +55,12 @@ test('creates a family from a preset and follows its builds', async () => {
   await page
     .getByLabel('SSH public keys')
     .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA');
-  await press('Check source');
+  await press(page, 'Check source');
   await page.getByText(first.url).waitFor();
   await expectAccessible('editor');
   // The download lasts until the simulator's clock speeds up again.
   dashboard.speedUp(0.001);
-  await press('Create family');
+  await press(page, 'Create family');
 
   await builds.getByText('Downloading').waitFor();
   dashboard.speedUp(200);
@@ -69,21 +69,21 @@ test('creates a family from a preset and follows its builds', async () => {
   expect(await page.getByRole('region', { name: 'Settings' }).innerText()).toMatch(
     /admin[^]*newest 3 versions/,
   );
-  await press('Provenance');
+  await press(page, 'Provenance');
   await page.getByRole('dialog').getByText(first.digest).waitFor();
   await expectAccessible('provenance');
-  await press('Close');
+  await confirmDialog(page, 'Close');
 
   // Saving an unchanged family must not cause a build.
-  await press('Edit family');
-  await press('Save family');
-  await press('Check for a new image');
+  await press(page, 'Edit family');
+  await press(page, 'Save family');
+  await press(page, 'Check for a new image');
   await source.getByText('No new image').waitFor();
 
   expect(await page.getByRole('button', { name: 'Roll back' }).count()).toBe(0);
-  await press('Edit family');
+  await press(page, 'Edit family');
   await page.getByLabel('Login user').fill('alice');
-  await press('Save family');
+  await press(page, 'Save family');
   await latest.getByRole('rowheader').getByText(/\.2$/).waitFor();
   await page.getByRole('button', { name: 'Revoke' }).first().click();
   await page
@@ -91,12 +91,12 @@ test('creates a family from a preset and follows its builds', async () => {
     .getByText(/debian-13 .* \d{8}\.1/)
     .waitFor();
   await page.keyboard.press('Escape');
-  await press('Roll back latest');
+  await press(page, 'Roll back latest');
   await page.getByRole('button', { name: /^Roll back to \d{8}\.1$/ }).click();
   await latest.getByRole('rowheader').getByText(/\.1$/).waitFor();
 
   mirror.files.set((await publish(1)).paths.image, 'tampered');
-  await press('Check for a new image');
+  await press(page, 'Check for a new image');
   const failed = builds.getByRole('row').filter({ has: page.getByText('Failed', { exact: true }) });
   await failed.getByText(/checksum|digest/i).waitFor();
   await expectAccessible('family');
@@ -112,11 +112,11 @@ test('creates a family from a preset and follows its builds', async () => {
     .getByRole('link', { name: 'debian-13' })
     .first()
     .click();
-  await press('Delete family');
+  await press(page, 'Delete family');
   await page.getByRole('dialog').getByText('the name debian-13').waitFor();
   await page.getByLabel('Also delete the templates').check();
   const removal = page.waitForRequest((request) => request.postData()?.includes('deleteFamily') ?? false);
-  await press('Delete family');
+  await pressInDialog(page, 'Delete family');
   expect((await removal).postData()).toContain('"deleteTemplates":true');
   expect(dashboard.violations).toEqual([]);
 });
@@ -132,7 +132,7 @@ test('shows the commands that fix a blocked build as a code block', async () => 
   await page.getByText('Use another name or a mirror').click();
   await page.getByLabel('Mirror URL').fill(mirror.url);
   await page.getByLabel('Distribution').selectOption('debian-13');
-  await page.getByRole('button', { name: 'Create family' }).last().click();
+  await press(page, 'Create family');
 
   const source = page.getByRole('region', { name: 'Settings' });
   await source.getByRole('button', { name: 'Check source' }).click();

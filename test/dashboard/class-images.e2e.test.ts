@@ -8,6 +8,7 @@ import {
   createGuestInput,
   original,
 } from '../features/classes/support/class-world.ts';
+import { chooseFromMenu, confirmDialog, press } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -31,20 +32,18 @@ beforeAll(async () => {
 afterAll(() => dashboard.close());
 
 const sheet = () => page.getByRole('dialog');
-const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const readCluster = () => dashboard.simulator.state().clusters[0];
 const findVmid = (name: string) => readCluster()?.guests.find((guest) => guest.name === name)?.vmid ?? 0;
 const readDisk = (name: string) => readCluster()?.volumes.find(({ vmid }) => vmid === findVmid(name))?.image;
 
 /** Confirms the open dialog, and waits until the run that it starts has ended. */
 async function confirm(name: string, on = page): Promise<void> {
-  await on.getByRole('dialog').getByRole('button', { name, exact: true }).click();
-  await on.getByRole('dialog').waitFor({ state: 'detached' });
+  await confirmDialog(on, name);
   await dashboard.hub().jobs?.settled();
 }
 
 async function beginAdding(name: string): Promise<void> {
-  await press('Add students');
+  await press(page, 'Add students');
   await sheet().getByRole('textbox').first().fill(name);
 }
 
@@ -67,7 +66,7 @@ test('an administrator registers a base, which the teacher deploys', async () =>
   await admin.close();
 
   await page.getByText('give the students a registered base template').waitFor();
-  await press('Deploy all VMs');
+  await press(page, 'Deploy all VMs');
   await sheet().getByText('cloned from net-lab (610)').waitFor();
   await confirm('Deploy');
   expect(['Net-Una', 'Net-Val'].map(readDisk)).toEqual(['course', 'course']);
@@ -106,8 +105,7 @@ test('a deletion names the VM that it leaves, and the class offers only to finis
     await sheet().getByLabel('to confirm').fill('Net');
     await confirm('Delete class and VMs');
   };
-  await press('More actions');
-  await press('Delete class');
+  await chooseFromMenu(page, 'More actions', 'Delete class');
   await confirmDeletion();
   await page.getByText('Partly deleted').waitFor();
   await page
@@ -118,7 +116,7 @@ test('a deletion names the VM that it leaves, and the class offers only to finis
 
   await dashboard.simulator.control({ do: 'remove-guest', vmid, task: true });
   await dashboard.simulator.control({ do: 'broadcast' });
-  await press('Delete class again');
+  await press(page, 'Delete class again');
   await sheet().getByText('No guests would be created or removed').waitFor();
   expect(await sheet().getByText('would be kept').count()).toBe(0);
   await confirmDeletion();

@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildClassWorld } from '../features/classes/support/class-world.ts';
+import { chooseFromMenu, press, pressInDialog } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -43,7 +44,6 @@ afterAll(() => dashboard.close());
 
 const sheet = () => page.getByRole('dialog');
 const loginWarning = () => page.getByText('no cloud-init password');
-const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
 const rows = (hasText: string) =>
   page.getByRole('table', { name: 'Students' }).getByRole('row').filter({ hasText });
 
@@ -51,7 +51,7 @@ const rows = (hasText: string) =>
 async function confirm(name: string): Promise<void> {
   const succeeded = page.getByRole('row', { name: /Succeeded/ });
   const count = await succeeded.count();
-  await sheet().getByRole('button', { name, exact: true }).click();
+  await pressInDialog(page, name);
   await expect.poll(() => succeeded.count()).toBe(count + 1);
 }
 
@@ -72,14 +72,14 @@ async function readStudentDisks() {
 
 async function editAndPublish(vmid: number, image: string): Promise<void> {
   await dashboard.simulator.control({ do: 'write-data', vmid, disk: 'scsi0', image });
-  await press('Publish to students');
+  await press(page, 'Publish to students');
   await sheet().getByText('machine ID').waitFor();
   expect(await loginWarning().count()).toBe(0);
   await confirm('Shut down and publish');
 }
 
 test('creates a class from the export and starts the teacher VM', async () => {
-  await press('New class');
+  await press(page, 'New class');
   await page.getByLabel('Name', { exact: true }).fill('Linux');
   await page.getByLabel('Teacher’s Proxmox user or group').fill('ada@pve');
   await page
@@ -93,15 +93,15 @@ test('creates a class from the export and starts the teacher VM', async () => {
   await page.getByText('Anna Berg (s1@pve)').waitFor();
   await page.getByText('guests would be created').waitFor();
   expect(await loginWarning().count()).toBe(0);
-  await press('Create class');
+  await press(page, 'Create class');
 
-  await press('Deploy teacher VM');
+  await press(page, 'Deploy teacher VM');
   await loginWarning().waitFor();
   await confirm('Deploy');
   await page.getByText('Waiting to be published').waitFor();
   await page.locator('.page-header').getByText('Teacher only').waitFor();
   expect(readCluster().guests).toHaveLength(before.guests.length + 1);
-  await press('Start all');
+  await press(page, 'Start all');
   await rows('Teacher VM').getByText('Running').waitFor();
   await rows('Teacher VM').getByText('No guest agent').waitFor();
 });
@@ -120,7 +120,7 @@ test('publishes two revisions without changing existing student VMs', async () =
 test('resets five students to the second revision', async () => {
   const selected = students.filter((_, index) => index % 5 === 0);
   for (const { name } of selected) await page.getByLabel(`Select ${name}`).check();
-  await press('Reset 5 VMs');
+  await press(page, 'Reset 5 VMs');
   for (const { name } of selected) await sheet().locator('.notice.bad').getByText(name).waitFor();
   await confirm('Reset 5 VMs');
   expect(await readStudentDisks()).toEqual(
@@ -135,8 +135,7 @@ test('resets five students to the second revision', async () => {
 });
 
 test('deletes the class and leaves nothing behind', async () => {
-  await press('More actions');
-  await press('Delete class');
+  await chooseFromMenu(page, 'More actions', 'Delete class');
   await sheet().getByLabel('Type “Linux”').fill('Linux');
   await confirm('Delete class and VMs');
   expect(readCluster()).toEqual(before);

@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { parse } from 'csv-parse/sync';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { chooseFromMenu, confirmDialog, press } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -32,15 +33,6 @@ describe('a teacher', () => {
     signIn(dashboard, path, await createToken(dashboard, { name, role: 'OPERATOR', adminToken }));
 
   const sheet = () => page.getByRole('dialog');
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
-  const confirm = async (name: string) => {
-    await sheet().getByRole('button', { name, exact: true }).click();
-    await sheet().waitFor({ state: 'detached' });
-  };
-  const choose = async (student: string, action: string) => {
-    await press(`Actions for ${student}`);
-    await press(action);
-  };
   const table = () => page.getByRole('table', { name: 'Students' });
   const row = (name: string) => table().getByRole('row').filter({ hasText: name });
   const waitForState = (state: string) => page.locator('.page-header').getByText(state).waitFor();
@@ -48,15 +40,15 @@ describe('a teacher', () => {
   // Replicas start at VMID 90000.
   const listGuests = () => readCluster()?.guests.filter(({ vmid }) => vmid >= 10_000 && vmid < 90_000) ?? [];
   const exportCsv = async () => {
-    const [download] = await Promise.all([page.waitForEvent('download'), press('Export CSV')]);
+    const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Export CSV')]);
     return parse<Record<string, string>>(await readFile(await download.path()), { bom: true, columns: true });
   };
 
   test('sees which line of a rejected roster is invalid', async () => {
-    await press('New class');
+    await press(page, 'New class');
     await page.getByLabel('Name', { exact: true }).fill('Linux');
     await page.getByLabel('Students', { exact: true }).fill('anna, ben, cleo');
-    await press('Create class');
+    await press(page, 'Create class');
     await page.locator('.field-error').getByText('Line 1:').waitFor();
     expect(await dashboard.hub().store.prisma.class.count()).toBe(0);
   });
@@ -67,15 +59,15 @@ describe('a teacher', () => {
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
     await page.getByLabel('Create a teacher VM').uncheck();
     await page.getByText('guests would be created').waitFor();
-    await press('Create class');
-    await confirm('Deploy');
+    await press(page, 'Create class');
+    await confirmDialog(page, 'Deploy');
     await waitForState('Ready');
     expect(await table().getByRole('rowheader').allInnerTexts()).toEqual(names);
     expect(listGuests().filter(({ template }) => !template)).toHaveLength(25);
   });
 
   test('starts all VMs and exports the list', async () => {
-    await press('Start all');
+    await press(page, 'Start all');
     await expect.poll(() => row('Running').count()).toBe(25);
     expect(await exportCsv()).toMatchObject(names.map((Name) => ({ Name, Power: 'running' })));
     expect(await row('Anna').getByRole('link').getAttribute('href')).toContain('console=kvm');
@@ -94,38 +86,38 @@ describe('a teacher', () => {
 
   test('shuts down only the selected VM', async () => {
     await page.getByLabel('Select Ben').check();
-    await press('Shut down VM');
-    await confirm('Shut down VM');
+    await press(page, 'Shut down VM');
+    await confirmDialog(page, 'Shut down VM');
     await row('Ben').getByText('Stopped').waitFor();
     expect(listGuests().filter(({ running }) => running)).toHaveLength(24);
   });
 
   test('resets a student VM without changing its VMID', async () => {
     const before = (await exportCsv()).map(({ Name, VMID }) => ({ Name, VMID }));
-    await choose('Cleo', 'Reset VM');
+    await chooseFromMenu(page, 'Actions for Cleo', 'Reset VM');
     await sheet().getByText('All data on this VM will be deleted').waitFor();
-    await confirm('Reset VM');
+    await confirmDialog(page, 'Reset VM');
     await page.getByRole('row', { name: /VM reset.*Succeeded/ }).waitFor();
     expect(await exportCsv()).toMatchObject(before);
   });
 
   test('renames and removes a student', async () => {
-    await choose('Gus', 'Edit student');
+    await chooseFromMenu(page, 'Actions for Gus', 'Edit student');
     await sheet().getByLabel('Name').fill('Gustav');
-    await confirm('Save student');
-    await choose('Gustav', 'Remove student');
-    await confirm('Remove student and delete VM');
+    await confirmDialog(page, 'Save student');
+    await chooseFromMenu(page, 'Actions for Gustav', 'Remove student');
+    await confirmDialog(page, 'Remove student and delete VM');
     await expect.poll(() => table().getByRole('rowheader').count()).toBe(24);
   });
 
   test('adds a student to a deployed class', async () => {
     await waitForState('Ready');
-    await press('Add students');
+    await press(page, 'Add students');
     await sheet().getByLabel('Students').fill('Xavier');
     const preview = sheet().getByRole('region', { name: 'Roster preview' });
     await preview.getByText('1 student:').waitFor();
     expect(await preview.locator('input:visible, select:visible, .notice').count()).toBe(0);
-    await confirm('Add students');
+    await confirmDialog(page, 'Add students');
     await expect.poll(() => row('Xavier').innerText()).toContain('Stopped');
   });
 
@@ -139,14 +131,12 @@ describe('a teacher', () => {
   });
 
   test('can edit and delete the class', async () => {
-    await press('More actions');
-    await press('Edit class');
+    await chooseFromMenu(page, 'More actions', 'Edit class');
     await sheet().getByLabel('Name').fill('Unix');
-    await confirm('Save class');
-    await press('More actions');
-    await press('Delete class');
+    await confirmDialog(page, 'Save class');
+    await chooseFromMenu(page, 'More actions', 'Delete class');
     await sheet().getByLabel('Type “Unix”').fill('Unix');
-    await confirm('Delete class and VMs');
+    await confirmDialog(page, 'Delete class and VMs');
     await waitForState('Deleted');
     expect(listGuests()).toEqual([]);
   });
@@ -161,9 +151,9 @@ describe('a teacher', () => {
     await page.getByLabel('Name', { exact: true }).fill('Networks');
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
     await page.getByLabel('Students', { exact: true }).fill('2');
-    await press('Create class');
-    await press('Deploy all VMs');
-    await confirm('Deploy');
+    await press(page, 'Create class');
+    await press(page, 'Deploy all VMs');
+    await confirmDialog(page, 'Deploy');
     await page.getByRole('alert').getByText(message).waitFor();
     await row('Student 1').getByText('Failed').waitFor();
     await page.goto(dashboard.url);

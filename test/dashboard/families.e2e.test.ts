@@ -1,6 +1,7 @@
 /** Tests version and channel management on the family page. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { press, pressInDialog } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 /** Treats the simulated templates as versions of one family. */
@@ -35,7 +36,7 @@ describe('family page', () => {
     expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
     await version('9000 in alpha').getByRole('button', { name: 'Promote' }).click();
     await sheet().getByLabel('Reason').fill('tests are green');
-    await sheet().getByRole('button', { name: 'Create channel and promote' }).click();
+    await pressInDialog(page, 'Create channel and promote');
     await version('9000 in alpha').getByText('stable', { exact: true }).waitFor();
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
     await page.getByText('What to clone, and channel history').click();
@@ -68,7 +69,7 @@ describe('family page', () => {
       force: true,
     });
     await page.getByRole('button', { name: 'Roll back candidate' }).click();
-    await sheet().getByRole('button', { name: 'Roll back to 12' }).click();
+    await pressInDialog(page, 'Roll back to 12');
     await sheet().waitFor({ state: 'detached' });
     expect(await resolveChannel('candidate')).toEqual({ status: 200, text: '9000' });
   });
@@ -79,7 +80,7 @@ describe('family page', () => {
       .getByText(/These channels point to this version:.*stable/)
       .waitFor();
     await sheet().getByLabel('Reason').fill('a key was left in it');
-    await sheet().getByRole('button', { name: 'Revoke' }).click();
+    await pressInDialog(page, 'Revoke');
     await version('9000 in alpha').getByText('a key was left in it').waitFor();
     expect(await resolveChannel('stable')).toMatchObject({ status: 410 });
     const actions = version('9000 in alpha').getByRole('button', { name: /Promote|Revoke|revocation/ });
@@ -89,13 +90,13 @@ describe('family page', () => {
   test('rolls back the channels of a version that is revoked', async () => {
     const promotion = { family: 'linux', channel: 'stable', actor: 'ci', force: true };
     await version('9000 in alpha').getByRole('button', { name: 'Undo revocation' }).click();
-    await sheet().getByRole('button', { name: 'Undo revocation' }).click();
+    await pressInDialog(page, 'Undo revocation');
     await sheet().waitFor({ state: 'detached' });
     await dashboard.hub().services.families?.promote({ ...promotion, version: '9' });
     await version('stable').filter({ hasText: 'in beta' }).getByRole('button', { name: 'Revoke' }).click();
     await sheet().getByText('stable will point to 12.').waitFor();
     await sheet().getByLabel('Reason').fill('does not boot');
-    await sheet().getByRole('button', { name: 'Revoke' }).click();
+    await pressInDialog(page, 'Revoke');
     await sheet().waitFor({ state: 'detached' });
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
     await page.goto(`${dashboard.url}/`);
@@ -108,7 +109,6 @@ describe('family page', () => {
   });
 
   test('lets the user create, edit and delete a family', async () => {
-    const press = (name: string) => page.getByRole('button', { name }).last().click();
     await page.goto(`${dashboard.url}/families?new=yes`);
     await page.getByLabel('Family name').fill('linux');
     await page.getByRole('alert').getByText('already exists').waitFor();
@@ -119,13 +119,13 @@ describe('family page', () => {
       .getByText(/^Version 24/)
       .first()
       .waitFor();
-    await press('Create family');
-    await press('Edit family');
+    await press(page, 'Create family');
+    await press(page, 'Edit family');
     await page.getByLabel('Versions to keep').fill('3');
-    await press('Save family');
+    await press(page, 'Save family');
     await page.getByText('Keep the newest 3 versions').waitFor();
-    await press('Delete family');
-    await sheet().getByRole('button', { name: 'Delete family' }).click();
+    await press(page, 'Delete family');
+    await pressInDialog(page, 'Delete family');
     await page.getByRole('table', { name: 'Families' }).waitFor();
     expect(await page.getByRole('rowheader').allInnerTexts()).toEqual(['linux']);
     expect(dashboard.violations).toEqual([]);

@@ -3,12 +3,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
+import { reservePort } from '../support/reserve-port.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 describe('links in the dashboard', () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
-    const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: 1 }] });
+    const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: await reservePort() }] });
     dashboard = await openDashboard({
       world: worldSchema.parse(await readSites()),
       config: {

@@ -7,6 +7,7 @@ import { waitingPeriodMs } from '../../src/inventory/waiting-period.ts';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
+import { reservePort } from '../support/reserve-port.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 import { createToken, signIn } from './support/tokens.ts';
 
@@ -78,7 +79,7 @@ test('a class that loses its base says so, and the note about its last copies ca
 });
 
 test('the links page shows the problem of a link for as long as it lasts, and no others', async () => {
-  const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: 1 }] });
+  const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: await reservePort() }] });
   const dashboard = await openDashboard({
     world: worldSchema.parse(await readSites()),
     config: {

@@ -10,6 +10,7 @@ import type { Simulator } from '../../src/simulator/simulator.ts';
 import { openBrowser } from '../browser/open-browser.ts';
 import { runQuickStart } from '../cli/quick-start.ts';
 import { runHubInProcess } from '../cli/support.ts';
+import { confirmDialog, press } from '../dashboard/support/buttons.ts';
 import { startReceiver } from '../webhooks/support/receiver.ts';
 
 const key = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8g alice@desk';
@@ -136,24 +137,22 @@ test('day two in a browser', async () => {
   const page = await browser.newPage({ baseURL: lab.url, reducedMotion: 'reduce' });
   page.setDefaultTimeout(inject('waitLimitMs'));
   const dialog = page.getByRole('dialog');
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).first().click();
   const confirmed = Promise.withResolvers<undefined>();
   await spendDayTwo(lab, {
     addWebhook: async (url) => {
       await page.goto('/settings?view=webhooks');
-      await press('New webhook');
+      await press(page, 'New webhook');
       await dialog.getByLabel('URL').fill(url);
       for (const event of ['Problem opened', 'Problem resolved']) await dialog.getByLabel(event).check();
-      await press('Save webhook');
-      await dialog.waitFor({ state: 'hidden' });
+      await confirmDialog(page, 'Save webhook');
     },
     addKey: async () => {
       await follow('Families');
       await follow('debian-13');
-      await press('Edit family');
+      await press(page, 'Edit family');
       await page.getByLabel('SSH public keys').fill(key);
-      await press('Save family');
+      await press(page, 'Save family');
     },
     checkForImage: async () => {
       await page.getByRole('button', { name: 'Roll back latest' }).waitFor();
@@ -164,10 +163,10 @@ test('day two in a browser', async () => {
           await confirmed.promise;
         await route.continue();
       });
-      await press('Check for a new image');
+      await press(page, 'Check for a new image');
     },
     rollBack: async () => {
-      await press('Roll back latest');
+      await press(page, 'Roll back latest');
       const confirm = dialog.getByRole('button', { name: /^Roll back to / });
       const preview = await confirm.innerText();
       await confirm.click();
