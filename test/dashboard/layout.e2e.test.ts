@@ -3,6 +3,8 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { reservePort } from '../support/reserve-port.ts';
+import { confirmDialog, press } from './support/buttons.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
 test('the dashboard has at most 250 kB of gzipped JavaScript, besides the readers for roster files', () => {
@@ -28,15 +30,14 @@ describe('the dashboard layout', () => {
   afterAll(() => dashboard.close());
 
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
-  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 
   test('lets the user filter and sort a table', async () => {
     await page.locator('summary', { hasText: 'Environment variables' }).click();
     const names = page.getByRole('table', { name: 'Environment variables' }).getByRole('rowheader');
     await page.getByRole('searchbox').fill('n_interval');
-    await press('Setting');
+    await press(page, 'Setting');
     expect(await names.allInnerTexts()).toEqual(['REPLICATION_INTERVAL', 'SCAN_INTERVAL']);
-    await press('Setting');
+    await press(page, 'Setting');
     expect(await names.allInnerTexts()).toEqual(['SCAN_INTERVAL', 'REPLICATION_INTERVAL']);
   });
 
@@ -70,7 +71,7 @@ describe('the dashboard layout', () => {
 
   test('closes the drawer after navigating on a phone', async () => {
     await page.setViewportSize({ width: 390, height: 800 });
-    await press('Open navigation');
+    await press(page, 'Open navigation');
     await page.getByRole('link', { name: 'Activity' }).click();
     await page.getByRole('heading', { name: 'Activity' }).waitFor();
     expect(await page.getByRole('dialog').count()).toBe(0);
@@ -84,6 +85,15 @@ describe('the dashboard layout', () => {
     await page.getByRole('dialog').getByRole('searchbox').pressSequentially('ada l');
     await page.getByRole('link', { name: 'Ada Lovelace' }).click();
     expect(page.url()).toBe(`${dashboard.url}/classes/1`);
+  });
+
+  test('keeps the last search result within a low window', async () => {
+    await page.setViewportSize({ width: 1400, height: 300 });
+    await page.getByRole('button', { name: 'Search' }).click();
+    const { y = NaN, height = NaN } = (await page.getByRole('dialog').boundingBox()) ?? {};
+    expect(y + height).toBeLessThanOrEqual(300);
+    await page.keyboard.press('Escape');
+    await page.setViewportSize({ width: 1400, height: 800 });
   });
 
   test('keeps a name on one line in Activity, even beside a long detail', async () => {
@@ -154,20 +164,20 @@ describe('the dashboard layout', () => {
 
   test('lets the user change the format of a webhook', async () => {
     await go('/settings?view=webhooks');
-    await press('New webhook');
-    await page.getByLabel('URL').fill('http://127.0.0.1:9/message?token=key');
-    await press('Save webhook');
+    await press(page, 'New webhook');
+    await page.getByLabel('URL').fill(`http://127.0.0.1:${await reservePort()}/message?token=key`);
+    await confirmDialog(page, 'Save webhook');
     await page.getByRole('cell', { name: 'Gotify' }).waitFor();
     await page.locator('.toast').filter({ hasText: 'ECONNREFUSED' }).waitFor();
-    await press('Edit');
+    await press(page, 'Edit');
     await page.getByLabel('Format').selectOption('Discord');
-    await press('Save webhook');
+    await confirmDialog(page, 'Save webhook');
     await page.getByRole('cell', { name: 'Discord' }).waitFor();
     expect(await page.locator('.toast').innerText()).toContain('Webhook saved');
   });
 
   test('shows the target of an action in the audit log', async () => {
-    await press('Audit log');
+    await press(page, 'Audit log');
     const row = page.getByRole('row', { name: 'createClass' });
     expect(await row.locator('[data-name=Target]').innerText()).toContain('alpha');
   });
@@ -214,7 +224,7 @@ describe('the dashboard layout', () => {
 
   test('removes the authentication indicator when the first token is created', async () => {
     await page.getByRole('link', { name: 'Authentication off' }).click();
-    await press('Create the first token');
+    await press(page, 'Create the first token');
     await page.getByLabel('Name').fill('admin');
     await page.keyboard.press('Enter');
     expect(await page.getByRole('dialog', { name: 'Your new token' }).innerText()).toContain('thub_');
