@@ -1,4 +1,3 @@
-import CliTable from 'cli-table3';
 import stringWidth from 'string-width';
 import wrapAnsi from 'wrap-ansi';
 import { toPrintable } from '../../telemetry/printable.ts';
@@ -84,24 +83,6 @@ interface Column {
 
 const minColumnWidth = 12;
 
-const noBorders = {
-  top: '',
-  'top-mid': '',
-  'top-left': '',
-  'top-right': '',
-  bottom: '',
-  'bottom-mid': '',
-  'bottom-left': '',
-  'bottom-right': '',
-  left: '',
-  'left-mid': '',
-  mid: '',
-  'mid-mid': '',
-  right: '',
-  'right-mid': '',
-  middle: ' '.repeat(columnGap),
-};
-
 /**
  * Renders a table, omitting minor columns and then wrapping cells to fit. Falls back to one line per value
  * if the table is still too wide.
@@ -162,22 +143,30 @@ function renderColumns(
   widths: readonly number[],
   { output }: RenderOptions,
 ): string[] {
-  const fit = (cell: Text, column: number) =>
-    wrapAnsi(renderText(cell, output), widths[column] ?? 1, { hard: true });
-  const table = new CliTable({
-    head: columns.map(({ heading }) => renderText(styled('bold', heading), output)),
-    chars: noBorders,
-    colAligns: columns.map(({ alignRight }) => (alignRight ? 'right' : 'left')),
-    colWidths: [...widths],
-    style: { head: [], border: [], 'padding-left': 0, 'padding-right': 0 },
+  const rendered = columns.map((column, index) => renderCells(column, widths[index] ?? 1, output));
+  const [firstColumn = []] = rendered;
+  return firstColumn.flatMap((_, row) => {
+    const cells = rendered.map((column) => column[row] ?? []);
+    const height = Math.max(...cells.map((lines) => lines.length));
+    return Array.from({ length: height }, (_unused, line) =>
+      cells
+        .map((lines, index) => lines[line] ?? ' '.repeat(widths[index] ?? 1))
+        .join(' '.repeat(columnGap))
+        .trimEnd(),
+    );
   });
-  const count = columns[0]?.cells.length ?? 0;
-  for (let row = 0; row < count; row += 1)
-    table.push(columns.map(({ cells }, column) => fit(cells[row] ?? '', column)));
-  return table
-    .toString()
-    .split('\n')
-    .map((line) => line.trimEnd());
+}
+
+/** Returns the lines of a column's heading and of each of its cells, padded to the column's width. */
+function renderCells({ heading, cells, alignRight }: Column, width: number, output: TextOutput): string[][] {
+  return [styled('bold', heading), ...cells].map((cell) =>
+    wrapAnsi(renderText(cell, output), width, { hard: true })
+      .split('\n')
+      .map((line) => {
+        const padding = ' '.repeat(Math.max(0, width - stringWidth(line)));
+        return alignRight ? padding + line : line + padding;
+      }),
+  );
 }
 
 function renderRecords(columns: readonly Column[], options: RenderOptions): string[] {
