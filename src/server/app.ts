@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { Server, ServerOptions } from 'node:http';
-import { Server as SecureServer } from 'node:https';
+import type { ServerOptions } from 'node:http';
 import { constants } from 'node:zlib';
 import compress from '@fastify/compress';
 import etag from '@fastify/etag';
@@ -193,12 +192,6 @@ function transportOptions(
   if (!certificate) return { http: timeouts };
   const { cert, key } = certificate;
   return { https: { ...timeouts, cert, key: key.reveal() } };
-}
-
-/** Replaces the TLS certificate without closing open connections. */
-export function replaceCertificate({ server }: FastifyInstance, { cert, key }: ServerTlsConfig): void {
-  const listening: Server | SecureServer = server;
-  if (listening instanceof SecureServer) listening.setSecureContext({ cert, key: key.reveal() });
 }
 
 const maxScopedStores = 100;

@@ -1,3 +1,5 @@
+import type { Server } from 'node:http';
+import { Server as SecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import type { ServerTlsConfig } from '../config/config.ts';
@@ -5,7 +7,6 @@ import { isLoopback } from '../config/environment.ts';
 import type { Clock } from '../lib/clock.ts';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import { HubError } from '../lib/hub-error.ts';
-import { createHttpApp, replaceCertificate } from './app.ts';
 import type { HubServerOptions } from './options.ts';
 
 /** The HTTP server: GraphQL, the REST routes, health and metrics. */
@@ -34,18 +35,21 @@ class AuthNotConfiguredError extends HubError {
 
 const shutdownTimeoutMs = 5000;
 
-/** Creates the HTTP server. The routes are built on first use, because CLI commands never need them. */
+/** Creates the HTTP server. Fastify and the routes are loaded by `listen`, because commands never need them. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
   let http: FastifyInstance | undefined;
-  const getApp = () => (http ??= createHttpApp(options, closing.signal));
+  let renewed: ServerTlsConfig | undefined;
   let url = '';
   return {
     get url() {
       return url;
     },
     listen: async () => {
-      const app = getApp();
+      const { createHttpApp } = await import('./app.ts');
+      closing.signal.throwIfAborted();
+      const app = (http ??= createHttpApp(options, closing.signal));
+      if (renewed) replaceCertificate(app, renewed);
       const { host, port: requestedPort } = options.settings;
       if (!isLoopback(host) && (await isAuthUnconfigured(options.settings, options.store)))
         throw new AuthNotConfiguredError(host);
@@ -54,12 +58,21 @@ export function createHubServer(options: HubServerOptions): HubServer {
       url = `${options.settings.certificate ? 'https' : 'http'}://${formatEndpoint({ host, port })}`;
       return { url, host, port };
     },
-    useCertificate: (certificate) => replaceCertificate(getApp(), certificate),
+    useCertificate: (certificate) => {
+      renewed = certificate;
+      if (http) replaceCertificate(http, certificate);
+    },
     close: async () => {
       closing.abort();
       if (http) await closeGracefully(http, options.clock);
     },
   };
+}
+
+/** Replaces the TLS certificate without closing open connections. */
+function replaceCertificate({ server }: FastifyInstance, { cert, key }: ServerTlsConfig): void {
+  const listening: Server | SecureServer = server;
+  if (listening instanceof SecureServer) listening.setSecureContext({ cert, key: key.reveal() });
 }
 
 /** Returns true if neither `API_TOKEN` nor OIDC is configured and no token has ever been created. */

@@ -3,7 +3,7 @@ import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { connect, isIP, type LookupFunction } from 'node:net';
 import { connect as connectTls } from 'node:tls';
-import got, { RequestError } from 'got';
+import type { RequestError } from 'got';
 import { createCheckedLookup, type AddressRule, type HostResolver } from '../lib/address-rule.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 
@@ -91,6 +91,8 @@ async function post(
   { url, headers, body, timeLimitMs, signal }: WebhookRequest,
   dnsLookup: LookupFunction,
 ): Promise<WebhookResponse> {
+  // Loaded on first use, because most commands send no webhook.
+  const { default: got, RequestError } = await import('got');
   const stream = got.stream.post(url, {
     headers: { 'user-agent': 'template-hub', 'content-type': 'application/json', ...headers },
     body,
@@ -113,7 +115,9 @@ async function post(
     }
   } catch (error) {
     signal.throwIfAborted();
-    throw new Error(describeFailure(error, timeLimitMs), { cause: error });
+    const message =
+      error instanceof RequestError ? describeFailure(error, timeLimitMs) : describeError(error);
+    throw new Error(message, { cause: error });
   }
   const status = stream.response?.statusCode;
   if (status === undefined) throw new Error('The receiver closed the connection without responding.');
@@ -121,8 +125,7 @@ async function post(
   return { status, body: text || undefined, retryAfter: stream.response?.headers['retry-after'] };
 }
 
-function describeFailure(error: unknown, timeLimitMs: number): string {
-  if (!(error instanceof RequestError)) return describeError(error);
+function describeFailure(error: RequestError, timeLimitMs: number): string {
   if (error.cause instanceof AddressNotAllowedError) return error.cause.message;
   if (error.code === 'ETIMEDOUT')
     return `The receiver did not send a complete response within ${timeLimitMs / 1000} s.`;
