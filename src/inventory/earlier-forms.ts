@@ -43,7 +43,8 @@ export function hasIncompleteSuffix(name: string): boolean {
 
 /** Reverses `addIncompleteSuffix`, except for the truncation. Returns other names unchanged. */
 export function removeIncompleteSuffix(name: string, vmid: number): string {
-  return name.replace(new RegExp(`-incomplete-${vmid}$`), '');
+  const suffix = `-incomplete-${vmid}`;
+  return name.endsWith(suffix) ? name.slice(0, -suffix.length) : name;
 }
 
 /** Returns whether an assigned name ends with the template's VMID, as a withdrawn copy's may: `deb-1-revoked-900`. */

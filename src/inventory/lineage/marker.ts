@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { isKeylessMarkerFor, spellMarkerKind } from '../earlier-forms.ts';
 
 const markerKinds = [
@@ -213,7 +213,7 @@ function parseLine(line: string): Marker[] {
 }
 
 function checksum(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 8);
+  return hash('sha256', text).slice(0, 8);
 }
 
 /** Returns whether a marker is that of a copy. People edit a registered class base as they do an original. */

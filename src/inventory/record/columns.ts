@@ -228,10 +228,11 @@ export function findChangedColumns<Columns extends object>(
   row: object,
   columns: Columns,
 ): Partial<Columns> | undefined {
-  const before = new Map<string, unknown>(Object.entries(row));
-  const changed: Partial<Columns> = { ...columns };
-  for (const [name, value] of Object.entries(columns))
-    if (value === undefined || isSame(before.get(name), value)) Reflect.deleteProperty(changed, name);
+  const changed: Partial<Columns> = {};
+  for (const name in columns) {
+    const value = columns[name];
+    if (value !== undefined && !isSame(Reflect.get(row, name), value)) changed[name] = value;
+  }
   return Object.keys(changed).length === 0 ? undefined : changed;
 }
 

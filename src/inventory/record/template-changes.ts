@@ -315,9 +315,10 @@ function updateRow(
   { isReused, result }: { isReused: boolean; result: TemplateChanges },
 ): void {
   result.verified.push(row.id);
-  result.changes.push(...(isReused ? describeReusedVmid(row, columns) : describeChanges(row, columns)));
   const changed = findChangedColumns(row, columns);
-  if (changed) result.updates.push({ id: row.id, columns: changed });
+  if (!changed) return;
+  result.changes.push(...(isReused ? describeReusedVmid(row, columns) : describeChanges(row, columns)));
+  result.updates.push({ id: row.id, columns: changed });
 }
 
 /**
