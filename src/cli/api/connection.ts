@@ -75,7 +75,13 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
   const hub = await openApplication(options, context);
   const { createLocalApi } = await import('./local.ts');
   const { store, services } = hub;
-  const api = createLocalApi({ store, services, clock: context.clock, close: () => hub.stop() });
+  const api = createLocalApi({
+    store,
+    services,
+    clock: context.clock,
+    expectsMutations: true,
+    close: () => hub.stop(),
+  });
   return { ...api, isExecutingRun: () => hub.jobs?.isExecutingRun() ?? false };
 }
 

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { print } from '@0no-co/graphql.web';
+import { Kind, OperationTypeNode, type DocumentNode, type GraphQLSchema } from 'graphql';
 import { createAuditLog } from '../../access/audit-log.ts';
 import { systemCaller } from '../../access/caller.ts';
 import { createContext } from '../../graphql/context.ts';
-import { createGraphqlYoga, executeDocument } from '../../graphql/execution/yoga.ts';
-import { createSchema } from '../../graphql/schema/index.ts';
+import { createGraphqlYoga, executeDocument, type Yoga } from '../../graphql/execution/yoga.ts';
+import { createQuerySchema } from '../../graphql/schema/query-schema.ts';
 import { createServerState } from '../../graphql/server-state.ts';
 import type { Services } from '../../graphql/services.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -22,14 +23,20 @@ export function createLocalApi(options: {
   clock: Clock;
   /** Whether the command runs in offline mode. */
   offline?: boolean;
+  /** Whether mutations are likely to follow the first queries, which then use the complete schema too. */
+  expectsMutations?: boolean;
   close: () => Promise<void>;
 }): ApiClient {
-  const { store, services, clock, offline, close } = options;
-  const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
+  const { store, services, clock, offline, expectsMutations, close } = options;
+  const instances = new Map<GraphQLSchema, Yoga>();
   const server = createServerState({ store, clock });
   const audit = createAuditLog({ store, clock, logger: silentLogger });
   return {
     request: async (document, variables) => {
+      const schema = expectsMutations || !isQuery(document) ? await loadSchema() : createQuerySchema();
+      const yoga = instances.getOrInsertComputed(schema, () =>
+        createGraphqlYoga({ schema, introspection: true }),
+      );
       const context = createContext({
         store,
         services,
@@ -55,6 +62,17 @@ export function createLocalApi(options: {
     },
     close,
   };
+}
+
+async function loadSchema(): Promise<GraphQLSchema> {
+  const { createSchema } = await import('../../graphql/schema/index.ts');
+  return createSchema();
+}
+
+function isQuery({ definitions }: DocumentNode): boolean {
+  return definitions.every(
+    (node) => node.kind !== Kind.OPERATION_DEFINITION || node.operation === OperationTypeNode.QUERY,
+  );
 }
 
 /** A no-op logger that keeps audit events out of the command's output. */

@@ -65,7 +65,11 @@ export interface HttpsTransport {
   close: () => void;
 }
 
-const defaultHeaders = { 'user-agent': 'template-hub', accept: 'application/json', 'accept-encoding': 'gzip' };
+const defaultHeaders = {
+  'user-agent': 'template-hub',
+  accept: 'application/json',
+  'accept-encoding': 'gzip',
+};
 
 /** Creates a keep-alive HTTPS transport for one host. The Proxmox client handles retries, redirects and status codes. */
 function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
