@@ -21,6 +21,7 @@ export const gateTests = {
     'inventory/stamps/',
     'features/placements/{older-images,stale-base}.',
     'features/classes/operations/registration.',
+    'graphql/schema/query-schema.',
     'graphql/schema/templates/{lookups,queries}.',
   ],
   'the checks before anything is removed': [

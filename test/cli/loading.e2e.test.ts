@@ -31,10 +31,11 @@ it('a class command without a roster loads no library for roster files', async (
   expect(modules.filter((url) => /node_modules\/(fflate|jschardet|read-excel-file)\//.test(url))).toEqual([]);
 });
 
-it('template list loads no server, HTTP client or PostgreSQL driver', async () => {
+it('template list loads no server, mutations, HTTP client or PostgreSQL driver', async () => {
   await (await openStore({ url: 'file:hub.db', folder: temp.folder })).close();
   const modules = await listModules('template', 'list');
   expect(modules).toContainEqual(expect.stringContaining('/commands/templates.ts'));
-  const unneeded = /\/src\/(app|server|simulator)\/|node_modules\/(fastify|got|log-update|openpgp|pg|pino)\//;
+  const unneeded =
+    /\/src\/(app|server|simulator)\/|mutations\.ts|node_modules\/(fastify|got|log-update|openpgp|pg|pino)\//;
   expect(modules.filter((url) => unneeded.test(url))).toEqual([]);
 });

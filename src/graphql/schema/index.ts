@@ -1,3 +1,4 @@
+/** Adds the modules that only mutations and subscriptions need to those of `query-schema.ts`. */
 import type { GraphQLSchema } from 'graphql';
 import { builder } from './builder.ts';
 import { presentSchema } from './presentation.ts';

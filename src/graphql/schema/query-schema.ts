@@ -3,6 +3,7 @@ import { GraphQLSchema } from 'graphql';
 import { builder } from './builder.ts';
 import './access/types.ts';
 import './classes/images.ts';
+import './classes/roster.ts';
 import './classes/types.ts';
 import './clusters/types.ts';
 import './families/builds.ts';
@@ -33,7 +34,7 @@ import './webhooks/types.ts';
 let schema: GraphQLSchema | undefined;
 
 /**
- * Builds a schema that executes only queries, in half the time of `createSchema`. It is meant for the CLI's own
+ * Builds a schema that executes only queries, which is much quicker than `createSchema`. It is meant for the CLI's own
  * documents, and is therefore neither sorted for introspection nor validated.
  */
 export function createQuerySchema(): GraphQLSchema {
