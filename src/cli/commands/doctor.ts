@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { Config } from '../../config/config.ts';
+import type { ClusterConfig, Config } from '../../config/config.ts';
 import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import {
   applyAcknowledgements,
@@ -65,31 +65,21 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const clusters = selectConfiguredClusters(config, options.cluster);
   const fileChecks = checkFilePermissions(config.openFiles ?? []);
   const database = await checkDatabaseState(options, context);
-  const readStore = createStoreReader(config, context.folder);
-  const policies = await readStoredPolicies(readStore);
   // The checks of links and builds open the application, which writes to the database.
   const canWrite = database.views.every(({ code }) => !isCode(code, 'DATABASE_NOT_WRITABLE'));
   const links = canWrite && config.links?.length ? await tryFetchLinkPlans(options, context) : [];
-  const general = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
-    Promise.all(
-      clusters.map(async (cluster): Promise<Diagnosis> => {
-        const diagnose = (client: ProxmoxClient) =>
-          diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
-        const hosts = await checkHosts(cluster, context, readStore);
-        // The other checks might describe the wrong cluster.
-        const checks = hosts.some(({ severity }) => severity === 'ERROR')
-          ? hosts
-          : [...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)), ...hosts];
-        const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
-        const problems = selectProblems(database.views, cluster.id).map(toFinding);
-        const recorded = [...checkProblems(problems), ...database.checks];
-        return {
-          clusterId: cluster.id,
-          checks: [...applyAcknowledgements(checks, problems), ...linkChecks, ...recorded, ...fileChecks],
-        };
-      }),
-    ),
+  const live = await withStoreReader(config, context.folder, (readStore) =>
+    checkClusters(clusters, { config, context, readStore }),
   );
+  const general = live.map(({ clusterId, checks }): Diagnosis => {
+    const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === clusterId));
+    const problems = selectProblems(database.views, clusterId).map(toFinding);
+    const recorded = [...checkProblems(problems), ...database.checks];
+    return {
+      clusterId,
+      checks: [...applyAcknowledgements(checks, problems), ...linkChecks, ...recorded, ...fileChecks],
+    };
+  });
   const connected = general.filter(
     ({ checks }) => !checks.some(({ subject, severity }) => subject === 'connection' && severity === 'ERROR'),
   );
@@ -106,6 +96,28 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   else for (const diagnosis of diagnoses) printDiagnosis(diagnosis, context);
   const failed = diagnoses.flatMap(({ checks }) => checks).filter(({ severity }) => severity === 'ERROR');
   if (failed.length > 0) throw new CommandFailed('CHECKS_FAILED', `${failed.length} of the checks failed`);
+}
+
+/** Runs the checks that read each cluster's present state from Proxmox. */
+async function checkClusters(
+  clusters: readonly ClusterConfig[],
+  { config, context, readStore }: { config: Config; context: CliContext; readStore: StoreReader },
+): Promise<Diagnosis[]> {
+  const policies = await readStoredPolicies(readStore);
+  return withDuplicateClusterGuard(config.clusters, context, (guard) =>
+    Promise.all(
+      clusters.map(async (cluster): Promise<Diagnosis> => {
+        const diagnose = (client: ProxmoxClient) =>
+          diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
+        const hosts = await checkHosts(cluster, context, readStore);
+        // The other checks might describe the wrong cluster.
+        const checks = hosts.some(({ severity }) => severity === 'ERROR')
+          ? hosts
+          : [...(await withDiagnosticClient(cluster, { ...context, guard }, diagnose)), ...hosts];
+        return { clusterId: cluster.id, checks };
+      }),
+    ),
+  );
 }
 
 /**
@@ -233,26 +245,34 @@ async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): 
   }
 }
 
-/** Creates a reader that opens the database for each read. Never creates or migrates the database. */
-export function createStoreReader(
-  { databaseUrl: url, secretKeys }: Pick<Config, 'databaseUrl'> & Partial<Pick<Config, 'secretKeys'>>,
+type DatabaseSettings = Pick<Config, 'databaseUrl'> & Partial<Pick<Config, 'secretKeys'>>;
+
+/** Creates a reader that opens the database for each read. */
+export function createStoreReader(settings: DatabaseSettings, folder: string): StoreReader {
+  return (read) => withStoreReader(settings, folder, (readStore) => readStore(read));
+}
+
+/** Runs `work` with a reader that opens the database once, on its first read. Never creates or migrates the database. */
+async function withStoreReader<Result>(
+  { databaseUrl: url, secretKeys }: DatabaseSettings,
   folder: string,
-): StoreReader {
-  return async (read) => {
-    // Imported lazily so that other commands do not load the database driver.
-    const { openStore } = await import('../../store/store.ts');
-    let store: Store | undefined;
-    try {
-      const keys = secretKeys?.map((key) => key.reveal());
-      store = await openStore({ url, folder, mustExist: true, migrate: false, secretKeys: keys });
-      return await read(store);
-    } catch {
-      // A configuration can be checked before its database is ready. The doctor reports database errors separately.
-      return undefined;
-    } finally {
-      await store?.close();
-    }
+  work: (readStore: StoreReader) => Promise<Result>,
+): Promise<Result> {
+  // Imported lazily so that other commands do not load the database driver.
+  const { openStore } = await import('../../store/store.ts');
+  const keys = secretKeys?.map((key) => key.reveal());
+  let opening: Promise<Store> | undefined;
+  const readStore: StoreReader = (read) => {
+    opening ??= openStore({ url, folder, mustExist: true, migrate: false, secretKeys: keys });
+    // A configuration can be checked before its database is ready. The doctor reports database errors separately.
+    return opening.then(read).catch(() => undefined);
   };
+  try {
+    return await work(readStore);
+  } finally {
+    const store = await opening?.catch(() => undefined);
+    await store?.close();
+  }
 }
 
 /**
