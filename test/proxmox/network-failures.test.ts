@@ -67,6 +67,16 @@ describe('a client with a failing connection', () => {
     expect(server.seen).toHaveLength(1);
   });
 
+  test.each([
+    [{ 'content-length': '1000' }, 'Content-Length mismatch: expected 1000 bytes, received 8 bytes'],
+    [{ 'transfer-encoding': 'chunked' }, 'The server aborted pending request'],
+  ])('says that a response with %j is incomplete', async (headers, serverMessage) => {
+    const { client } = await open((_request, response) => {
+      response.writeHead(200, headers).write('{"data":', () => response.socket?.end());
+    });
+    expect(await failure(getVersion(client))).toMatchObject({ code: 'UNREACHABLE', serverMessage });
+  });
+
   test('fails a read request once its retries are exhausted', async () => {
     const { server, client } = await open(cut);
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
