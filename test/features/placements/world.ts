@@ -129,6 +129,7 @@ export function buildSnapshot(world: World): { cluster: ClusterSnapshot; catalog
       state: world.nodes?.[name] ?? 'ONLINE',
       lastErrorCode: null,
       lastErrorMessage: null,
+      version: null,
     })),
     storages: nodeNames.flatMap((node) =>
       ['lvm', 'nas'].map((name) => ({ node, name, shared: name === 'nas', active: true, enabled: true })),
