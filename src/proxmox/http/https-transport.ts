@@ -1,13 +1,12 @@
-import { STATUS_CODES } from 'node:http';
+import got, { RequestError } from 'got';
 import { defaultProxmoxPort } from '../../domain/defaults.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxConnection } from './connection.ts';
-import { exchange } from './exchange.ts';
 import { createFailover, FailoverNode, statusPath } from './failover.ts';
 import { MemberDiscovery, type NodeConnection } from './member-discovery.ts';
-import { decodeBody } from './response.ts';
+import { decodeBody, responseLimits, responseTooLargeError } from './response.ts';
 import { TrustedAgent, type TrustedAgentOptions } from './tls.ts';
 import { TransportError, type Transport, type TransportRequest } from './transport.ts';
 
@@ -65,42 +64,60 @@ export interface HttpsTransport {
   close: () => void;
 }
 
-const defaultHeaders = {
-  'user-agent': 'template-hub',
-  accept: 'application/json',
-  'accept-encoding': 'gzip',
-};
-
-/** Creates a keep-alive HTTPS transport for one host. The Proxmox client handles retries, redirects and status codes. */
+/** Creates a keep-alive HTTPS transport for one host. */
 function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
   const agent = new TrustedAgent(options);
   const origin = `https://${formatEndpoint(options)}`;
+  const client = got.extend({
+    agent: { https: agent },
+    headers: { 'user-agent': 'template-hub', accept: 'application/json', 'accept-encoding': 'gzip' },
+    // The Proxmox client handles retries, redirects and status codes.
+    retry: { limit: 0 },
+    throwHttpErrors: false,
+    followRedirect: false,
+    // `decodeBody` decompresses instead, so that both the compressed and the decompressed size are limited.
+    decompress: false,
+    responseType: 'buffer',
+  });
 
   async function transport({ method, path, headers, upload, body: form, signal }: TransportRequest) {
-    const request = { agent, method, headers: { ...defaultHeaders, ...headers }, signal };
+    const body = upload ?? form;
+    const excess = new AbortController();
+    const either = signal ? AbortSignal.any([signal, excess.signal]) : excess.signal;
     try {
-      const { message, body, address } = await exchange(`${origin}${path}`, request, upload ?? form);
-      const { statusCode: status = 0, statusMessage } = message;
+      const exchange = client(`${origin}${path}`, { method, headers: { ...headers }, body, signal: either });
+      void exchange.on('downloadProgress', ({ transferred }) => {
+        if (transferred > responseLimits.bytes) excess.abort();
+      });
+      const response = await exchange;
+      const text = await decodeBody(response.body, response.headers['content-encoding']);
       return {
-        status,
-        reason: statusMessage || (STATUS_CODES[status] ?? ''),
-        body: await decodeBody(body, message.headers['content-encoding']),
-        address,
-        location: message.headers.location,
-        retryAfter: message.headers['retry-after'],
+        status: response.statusCode,
+        reason: response.statusMessage ?? '',
+        body: text,
+        address: response.ip,
+        location: response.headers.location,
+        retryAfter: response.headers['retry-after'],
       };
     } catch (error) {
       signal?.throwIfAborted();
-      throw toTransportError(error);
+      throw excess.signal.aborted ? responseTooLargeError() : toTransportError(error);
     }
   }
 
   return { transport, close: () => agent.destroy() };
 }
 
-/** Copies only the code and message of an error, because a parse error contains the bytes that the server sent. */
+/**
+ * Converts an error from the `got` library to a `TransportError`. Copies only the code and message, because
+ * the original error contains the request and its credentials.
+ */
 function toTransportError(error: unknown): TransportError {
   if (error instanceof TransportError) return error;
-  const code = error instanceof Error && 'code' in error ? String(error.code) : 'BROKEN';
-  return new TransportError({ phase: 'exchange', code, message: describeError(error) });
+  if (!(error instanceof RequestError)) {
+    return new TransportError({ phase: 'exchange', code: 'BROKEN', message: describeError(error) });
+  }
+  if (error.cause instanceof TransportError) return error.cause;
+  const code = error.code === 'ERR_BODY_PARSE_FAILURE' ? 'ECONNRESET' : error.code;
+  return new TransportError({ phase: 'exchange', code, message: error.message });
 }

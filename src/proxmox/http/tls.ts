@@ -28,7 +28,9 @@ const idleMs = 4_000;
  * A keep-alive agent that verifies the server certificate before any request can use the socket, so
  * credentials never reach an untrusted server.
  *
- * It has no `maxSockets`, because the client's limiter bounds the requests.
+ * It must not have `maxSockets`: the client's limiter bounds the requests instead. A request in Node's own queue emits
+ * `error` for every connection that fails meanwhile (`removeSocket` in `_http_agent.js`). `got` handles only the first
+ * error, so the second would end the process.
  */
 export class TrustedAgent extends Agent {
   readonly #trust: TrustedAgentOptions;
