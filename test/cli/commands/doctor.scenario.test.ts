@@ -159,7 +159,7 @@ describe('template-hub cluster probe', () => {
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({
       clusterId: 'lab',
-      version: '8.4.21',
+      version: '9.3.1',
       certificate: { subject: 'CN=pve1.localdomain', sha256: readEntries()[0]?.fingerprint },
       nodes: [{ node: 'pve1', status: 'online' }],
       storages: [{ storage: 'thick', type: 'lvm', shared: false }],
