@@ -100,7 +100,8 @@ test('subscriptions and a waiting command carry on after PostgreSQL restarts', a
   const before = queries.map((query) => subscribe(query));
   await waitForFirstMessages(before);
   const resume = await postgres.pause();
-  const during = queries.map((query) => subscribe(query));
+  // Once the server has noticed the outage, it cannot authenticate a new request, and asks the client to try again.
+  const during = queries.map((query) => subscribe(query, Infinity));
   await commandClock.waitForPoll();
   await resume();
   await waitForFirstMessages(during);
