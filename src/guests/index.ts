@@ -150,6 +150,7 @@ export {
 } from './clone-matcher.ts';
 export { findLinkedClones } from './removal/linked-clones.ts';
 export { createRemoveStepHandler, type RemovalHooks } from './removal/remove-step.ts';
+export { shareReads, type SharedReads } from './removal/shared-reads.ts';
 export { withSourceFailover } from './source-failover.ts';
 export { groupSources, type PlannedSource } from './source-selection.ts';
 export {

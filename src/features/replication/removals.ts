@@ -7,7 +7,9 @@ import {
   describeHidden,
   inspectVmid,
   isBeingCloned,
+  shareReads,
   type RetiredOriginal,
+  type SharedReads,
 } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -35,11 +37,12 @@ export interface PartitionedRemovals<Target> {
 export async function partitionRemovals<Target extends GuestToRemove>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
   targets: readonly Target[],
-  check = (target: Target) => checkTarget(access, target),
+  check = (target: Target, reads: SharedReads) => checkTarget(access, target, reads),
 ): Promise<PartitionedRemovals<Target>> {
   const partitioned: PartitionedRemovals<Target> = { remove: [], keep: [] };
+  const reads = shareReads(access.client, access.signal);
   for (const target of targets) {
-    const result = await check(target);
+    const result = await check(target, reads);
     if (result === 'REMOVABLE') partitioned.remove.push(target);
     else if (result !== 'GONE') partitioned.keep.push({ ...target, reason: result });
   }
@@ -54,9 +57,9 @@ export function partitionPlannedRemovals<Target extends GuestToRemove & { node: 
   access: { client: ProxmoxClient; signal?: AbortSignal },
   targets: readonly Target[],
 ): Promise<PartitionedRemovals<Target>> {
-  return partitionRemovals(access, targets, async (target) => {
+  return partitionRemovals(access, targets, async (target, reads) => {
     try {
-      const result = await checkTarget(access, target);
+      const result = await checkTarget(access, target, reads);
       if (result === 'GONE') return result;
       // A clone shows as a lock in a container's configuration, and not at all in that of a VM.
       const mayBeCloned = result === 'REMOVABLE' || result.code === 'LOCKED';
@@ -72,16 +75,23 @@ export function partitionPlannedRemovals<Target extends GuestToRemove & { node: 
 async function checkTarget(
   { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, sourceVmid, original }: GuestToRemove,
+  reads: SharedReads,
 ): Promise<'REMOVABLE' | 'GONE' | Reason<RemovalBlockerCode>> {
   try {
-    const guest = await inspectVmid(client, vmid, signal);
+    const listed = (await reads.listResources()).guests.find((other) => other.vmid === vmid);
+    const guest = await inspectVmid(
+      client,
+      listed ? { kind: listed.kind, node: listed.node, vmid } : vmid,
+      signal,
+    );
     if (guest.state === 'absent') return 'GONE';
     if (guest.state === 'hidden') return describeHidden(vmid);
-    if (original) return (await checkOriginalRemoval({ client, signal, guest, original })) ?? 'REMOVABLE';
+    if (original)
+      return (await checkOriginalRemoval({ client, signal, guest, original, reads })) ?? 'REMOVABLE';
     if (guest.marker?.source === sourceVmid)
       return (
         (await checkRepurposed({ client, signal }, guest)) ??
-        (await checkRemoval({ client, signal, guest, stop: false })) ??
+        (await checkRemoval({ client, signal, guest, stop: false, reads })) ??
         'REMOVABLE'
       );
     const message = `Cannot remove guest ${vmid}: its notes do not identify it as a replica of ${sourceVmid}.`;

@@ -13,6 +13,7 @@ import type { PresentGuest } from '../inspection.ts';
 import { hasStaleLock } from '../locks.ts';
 import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
 import type { RetiredOriginal } from './remove-state.ts';
+import type { SharedReads } from './shared-reads.ts';
 
 export interface RemovalCheck {
   client: ProxmoxClient;
@@ -25,6 +26,7 @@ export interface RemovalCheck {
   ignoreClones?: boolean;
   /** VMIDs of the linked clones, if the caller has already found them. */
   clones?: readonly number[];
+  reads?: SharedReads;
   signal?: AbortSignal;
 }
 
@@ -41,7 +43,7 @@ async function readFacts(check: RemovalCheck): Promise<RemovalFacts> {
       getGuestStatus(client, address, { signal }),
       ignoreUnsupported(listHaResources(client, { signal })),
       listJobs(check),
-      check.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
+      check.clones ?? (config.template && !ignoreClones ? findLinkedClones(check, guest) : []),
       hasStaleLock(check, guest),
       listRemovedStorages(check),
     ],
@@ -99,6 +101,7 @@ interface OriginalRemovalCheck {
   client: ProxmoxClient;
   guest: PresentGuest;
   original: Pick<RetiredOriginal, 'name' | 'generation'>;
+  reads?: SharedReads;
   signal?: AbortSignal;
 }
 
@@ -109,7 +112,7 @@ export async function checkOriginalRemoval(
   const { client, guest, original, signal } = check;
   const mismatch = checkOriginalIdentity(guest, original);
   if (mismatch) return mismatch;
-  const clones = await findClonesOfOriginal({ client, signal }, guest);
+  const clones = await findClonesOfOriginal(check, guest);
   if (clones) return checkRemoval({ client, signal, guest, stop: false, clones });
   const message = `Cannot determine whether linked clones depend on original ${guest.address.vmid}. Check for linked clones, then remove the original manually.`;
   return { code: 'CLONES_UNKNOWN', message };

@@ -1,17 +1,19 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listClusterResources, type StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import type { StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listGuestDisks } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { parseDisk, type Disk } from '../../proxmox/guests/disks.ts';
 import { isBackedBy, isCloneOf, mayUseOldVolume, type LinkedTemplate } from '../clone-matcher.ts';
-import { findGuestConfig, type PresentGuest } from '../inspection.ts';
+import type { PresentGuest } from '../inspection.ts';
+import { shareReads, type SharedReads } from './shared-reads.ts';
 
 type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
 
 interface ClusterAccess {
   readonly client: ProxmoxClient;
   readonly signal?: AbortSignal;
+  readonly reads?: SharedReads;
 }
 
 /**
@@ -76,9 +78,12 @@ export async function findClonesOfOriginal(
 }
 
 /** Selects the guests to read. Other nodes cannot hold a linked clone of a volume on local storage. */
-async function prepareSearch({ client, signal }: ClusterAccess, guest: PresentGuest) {
+async function prepareSearch(
+  { client, signal, reads = shareReads(client, signal) }: ClusterAccess,
+  guest: PresentGuest,
+) {
   const { address, config } = guest;
-  const resources = await listClusterResources(client, { signal });
+  const resources = await reads.listResources();
   const find = (name: string): StorageResource | undefined =>
     resources.storages.find(({ storage, node }) => storage === name && node === address.node);
   const volumes = [...config.disks, ...(await listOldVolumes({ client, signal }, guest, resources.storages))];
@@ -93,7 +98,7 @@ async function prepareSearch({ client, signal }: ClusterAccess, guest: PresentGu
     search: async (template: BaseTemplate) => {
       const found = await Promise.all(
         guests.map(async ({ kind, node, vmid }) => {
-          const other = await findGuestConfig(client, { kind, node, vmid }, signal);
+          const other = await reads.findConfig({ kind, node, vmid });
           return other && dependsOnTemplate(other, template) ? [vmid] : [];
         }),
       );
