@@ -66,8 +66,8 @@ export interface ClusterServices {
    * Otherwise the call waits, so that a command records a revocation in Proxmox before it exits.
    */
   reconcileFamilies(): Promise<void>;
-  /** Scans all clusters and waits until the template versions reflect the result. */
-  refreshFamilies(): Promise<void>;
+  /** Scans all clusters for a family, and waits until the template versions reflect the result. */
+  refreshFamily(name: string): Promise<void>;
   /** Scans the clusters that have rejected their credentials, which may since have been extended in Proxmox. */
   retryCredentials(): Promise<void>;
   readonly links: LinkService | undefined;
@@ -109,8 +109,8 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   return {
     jobs,
     replicator,
-    refreshFamilies: async () => {
-      await replicator?.scan();
+    refreshFamily: async (family) => {
+      await replicator?.scan(undefined, [], { family });
       await stages.settled();
     },
     retryCredentials: async () => {

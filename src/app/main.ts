@@ -348,7 +348,7 @@ function createServices(
     families: createFamilyService(
       dependencies,
       () => current().reconcileFamilies(),
-      () => current().refreshFamilies(),
+      (name) => current().refreshFamily(name),
     ),
     problems: createProblemService(dependencies),
     webhooks,

@@ -111,12 +111,16 @@ export function getRetryingClient(
 }
 
 /**
- * Scans a cluster so that planning uses a current inventory.
+ * Scans a cluster so that the plan for a class with the given original uses a current inventory.
  *
  * @throws {ClassError} `CLUSTER_UNREACHABLE` or `NO_QUORUM`
  */
-export async function refreshInventory(context: ClassContext, clusterId: string): Promise<void> {
-  const report = await scanWithRetries(context, clusterId);
+export async function refreshInventory(
+  context: ClassContext,
+  clusterId: string,
+  sourceVmid: number | null,
+): Promise<void> {
+  const report = await scanWithRetries(context, clusterId, sourceVmid === null ? [] : [sourceVmid]);
   if (report?.reached !== true) {
     const reason = report?.errorMessage ?? 'no response';
     throw new ClassError('CLUSTER_UNREACHABLE', `Cannot scan cluster "${clusterId}": ${reason}`);
@@ -130,9 +134,10 @@ export async function refreshInventory(context: ClassContext, clusterId: string)
 async function scanWithRetries(
   { replicator, clock, random }: ClassContext,
   clusterId: string,
+  vmids: readonly number[],
 ): Promise<ClusterScanned | undefined> {
   for (let attempt = 1; ; attempt += 1) {
-    const [report] = await replicator.scan(clusterId);
+    const [report] = await replicator.scan(clusterId, [], { vmids });
     if (report?.reached === true || attempt === maxScanAttempts) return report;
     await clock.sleep(computeRetryDelay(attempt, random));
   }

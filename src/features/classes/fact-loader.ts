@@ -43,7 +43,7 @@ export async function loadClassFacts(
   const { prisma } = context.store;
   const { clusterId, sourceBuildId } = classRow;
   const client = getRetryingClient(context, clusterId);
-  await refreshInventory(context, clusterId);
+  await refreshInventory(context, clusterId, classRow.sourceVmid);
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy ?? defaultPolicy;
   const source = await (readOtherSource?.() ??
     readClassSource(context, client, { ...classRow, copyFrom: policy.copyFrom }));

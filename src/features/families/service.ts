@@ -15,7 +15,7 @@ export type FamilyService = ReturnType<typeof createFamilyService>;
 export function createFamilyService(
   context: FamilyContext,
   onChange?: () => void | Promise<void>,
-  refresh?: () => Promise<void>,
+  refresh?: (family: string) => Promise<void>,
 ) {
   const bind =
     <Input extends { readonly dryRun?: boolean }, Output>(
@@ -30,7 +30,7 @@ export function createFamilyService(
     save: bind(saveFamily),
     remove: bind(removeFamily),
     promote: async (promotion: PromotionRequest) => {
-      await refresh?.();
+      await refresh?.(promotion.family);
       return bind(promoteVersion)(promotion);
     },
     rollback: bind(rollbackChannel),

@@ -14,6 +14,7 @@ import { readAvailability } from '../../inventory/cloneable.ts';
 import { findLastCopies } from '../../inventory/images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { expireCache } from '../../inventory/scan/cache.ts';
+import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
   getCluster,
@@ -268,7 +269,11 @@ async function selectReplicas(
     };
   }
   const selected: PartitionedRemovals<RequestedRemoval> = { remove: [], keep: [] };
-  const context = await scanCluster(engine, cluster);
+  const context = await scanCluster(
+    engine,
+    cluster,
+    selection.sourceVmids && { vmids: selection.sourceVmids },
+  );
   for (const row of await findMatchingReplicas(engine, context, selection)) {
     const removal = toRequestedRemoval(row, { clusterId, vmid: row.vmid });
     // A user's own template inherits the lineage marker of the replica that it was cloned from.
@@ -280,9 +285,13 @@ async function selectReplicas(
   return { ...selected, context };
 }
 
-async function scanCluster(engine: ReplicationRuntime, cluster: EngineCluster): Promise<PlanContext> {
+async function scanCluster(
+  engine: ReplicationRuntime,
+  cluster: EngineCluster,
+  subject?: ScanSubject,
+): Promise<PlanContext> {
   const clusterId = cluster.id;
-  expireCache(cluster.cache);
+  expireCache(cluster.cache, await readUnrelatedReplicas(engine.store.prisma, clusterId, subject));
   const observation = await scanOnce({ engine, cluster });
   if (!observation.reachable || observation.guestsHidden) {
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';

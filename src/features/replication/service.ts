@@ -1,5 +1,6 @@
 import { expireCache } from '../../inventory/scan/cache.ts';
 import { withRequestedTemplates } from '../../inventory/scan/new-templates.ts';
+import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.ts';
 import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
 import { createWorkStarter } from './automatic-runs.ts';
@@ -22,7 +23,7 @@ export function createReplicator(
   parts: Pick<Replicator, 'approveRemovals'>,
 ): Replicator {
   return {
-    scan: (clusterId, vmids) => scanClusters(engine, clusterId, vmids),
+    scan: (clusterId, vmids, subject) => scanClusters(engine, clusterId, vmids, subject),
     request: (request) => requestConfirmedReplication(engine, request),
     startOutstandingWork: createWorkStarter(engine),
     recordDelivery: (clusterId) => recordDelivery(engine, clusterId),
@@ -47,11 +48,12 @@ function scanClusters(
   engine: ReplicationRuntime,
   clusterId?: string,
   vmids: readonly number[] = [],
+  subject?: ScanSubject,
 ): Promise<ClusterScanned[]> {
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
-      expireCache(cluster.cache);
+      expireCache(cluster.cache, await readUnrelatedReplicas(engine.store.prisma, cluster.id, subject));
       cluster.client.retryCredentials();
       const observation = await withRequestedTemplates(cluster.cache, vmids, () =>
         scanAndRefresh({ engine, cluster }),

@@ -3,6 +3,7 @@ import type { Confirmed, Digested } from '../../domain/confirmation.ts';
 import type { Reason } from '../../domain/reason.ts';
 import type { OriginalBlockerCode, StepSpec } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
+import type { ScanSubject } from '../../inventory/scan/subject.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
@@ -189,9 +190,11 @@ export interface Replicator {
    * Scans one or all clusters without replicating.
    *
    * @param vmids - Templates to read even if Proxmox still lists them as regular guests.
+   * @param subject - What the caller needs the scan for. The replicas of other originals are then read only if an
+   *   automatic scan would read them.
    * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  scan(clusterId?: string, vmids?: readonly number[]): Promise<ClusterScanned[]>;
+  scan(clusterId?: string, vmids?: readonly number[], subject?: ScanSubject): Promise<ClusterScanned[]>;
   /**
    * Queues a run for each requested cluster, or extends a run that is already queued. Skips a cluster if Proxmox
    * shows that none of `vmids` is a template there. `expectedDigest` is the `digestPlan` of the cluster's preview.

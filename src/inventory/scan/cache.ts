@@ -89,10 +89,17 @@ export function createTemplateCache(): TemplateCache {
   };
 }
 
-/** Makes the next scan read every configuration, the volumes and the permissions, as it must when someone asks for it. */
-export function expireCache({ guests, listings, access }: TemplateCache): void {
+/**
+ * Makes the next scan read every configuration, the volumes and the permissions, as it must when someone asks for it.
+ *
+ * @param except - The VMIDs of guests whose configurations need only be as fresh as in an automatic scan.
+ */
+export function expireCache(
+  { guests, listings, access }: TemplateCache,
+  except: readonly number[] = [],
+): void {
   if (access) access.at = -Infinity;
-  guests.expire();
+  guests.expire(guests.listVmids().difference(new Set(except)));
   listings.expire();
 }
 
@@ -135,6 +142,10 @@ export class GuestCache {
 
   get(vmid: number): CachedGuest | undefined {
     return this.#open().get(vmid);
+  }
+
+  listVmids(): Set<number> {
+    return new Set(this.#open().keys());
   }
 
   set(vmid: number, guest: CachedGuest): void {

@@ -147,7 +147,7 @@ async function findOrScanSource(context: ClassContext, address: OriginalAddress)
     const { templates, refusal } = await inspectRequestedGuests(client, [address.vmid]);
     if (refusal) throw new ClassError('SOURCE_NOT_USABLE', refusal, { field: ['sourceVmid'] });
     if (templates.length === 0) throw error;
-    await context.replicator.scan(address.clusterId, templates);
+    await context.replicator.scan(address.clusterId, templates, { vmids: templates });
     return findUsableOriginal(context.store.prisma, address);
   }
 }

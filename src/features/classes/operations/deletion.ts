@@ -83,7 +83,7 @@ export async function removeStudents(
     request: { removed: numbers },
     createPlan: async () => {
       const client = getRetryingClient(context, classRow.clusterId);
-      await refreshInventory(context, classRow.clusterId);
+      await refreshInventory(context, classRow.clusterId, classRow.sourceVmid);
       const { machines } = await syncMachines(context.store, client, classId);
       const students = numbers.map((number) => findStudent(machines, number));
       const inspected = await Promise.all(
@@ -126,7 +126,7 @@ async function recordRemovedStudents(
 async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Promise<GuestPlan> {
   if (classRow.clusterId === null) return planDeletion({ guestKind: 'qemu', guests: [] });
   const client = getRetryingClient(context, classRow.clusterId);
-  await refreshInventory(context, classRow.clusterId);
+  await refreshInventory(context, classRow.clusterId, classRow.sourceVmid);
   const { machines } = await syncMachines(context.store, client, classRow.id);
   const inspected = await Promise.all(machines.map((machine) => inspectMachine(client, classRow, machine)));
   const bases = await inspectBases(context, client, classRow);
