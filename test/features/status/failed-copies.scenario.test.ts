@@ -61,7 +61,7 @@ test.each([
   ],
   ['a new version under the same VMID', { vmid: 9000, name: 'debian-1.1.0' }, {}, false],
   ['a rebuild', { vmid: 9000, name: 'debian-1.0.0' }, null, false],
-  ['a newer namesake', { vmid: 9001, name: 'debian-1.0.0' }, null, true],
+  ['a newer namesake', { vmid: 9001, name: 'debian-1.0.0' }, null, false],
 ])('the failed copy of %s says what a lookup gets', async (_name, { vmid, name }, family, getsOlder) => {
   const lab = await openLab(family ? [familyOf('debian', family)] : []);
   await lab.run();

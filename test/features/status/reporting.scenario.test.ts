@@ -57,7 +57,7 @@ describe('status reporting', () => {
     await lab.delete(9000);
     await lab.add(9000, 'debian-1.0.0');
     expect((await lab.run()).stdout).toMatch(
-      /^removed +100% +debian-1.0.0-replica \(100\) from pve2: replaced$/m,
+      /^removed +100% +outdated-100-debian-1.0.0-replica \(100\) from pve2: replaced$/m,
     );
     expect(await lab.hub('status')).toMatchObject({
       code: 0,
@@ -66,7 +66,7 @@ describe('status reporting', () => {
   });
 
   it.each(['8G', '2G'])(
-    'warns two hours after one of several merged originals is rebuilt with a %s disk',
+    'gives every node the new image after one of several merged originals is rebuilt with a %s disk',
     async (size) => {
       const lab = await openScenario('hand-made-copies', { policy: { sameName: 'merge' } });
       expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }]);
@@ -75,7 +75,11 @@ describe('status reporting', () => {
       await lab.add(9001, name ?? '', { node, disks: [{ key: 'scsi0', storage: 'local-lvm', size }] });
       expect(await lab.run()).toMatchObject({ code: 0 });
       lab.clock.skip(2 * 3_600_000);
-      expect((await lab.run()).stdout).toMatch(/^lab: 1 conflict$/m);
+      expect((await lab.run()).stdout).toMatch(/^lab: 1 note$/m);
+      const vmid = await lab.resolve(name ?? '', 'pve1');
+      expect(await lab.hubJson('template', 'show', String(vmid))).toMatchObject([
+        { node: 'pve1', sourceVmid: 9001 },
+      ]);
     },
   );
 
