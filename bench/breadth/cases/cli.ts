@@ -38,6 +38,6 @@ export function listCommands({
     clones: { args: `template clones ${vmid}`, expected: 'machine-' },
     'removal list': { args: 'removal list', expected: deleted.name },
     webhooks: { args: 'webhook list', expected: '127.0.0.1' },
-    audit: { args: 'audit', expected: 'replicate' },
+    audit: { args: 'audit --action replicate', expected: 'replicate' },
   };
 }
