@@ -14,6 +14,8 @@ interface AccessRules {
   entries: readonly AclEntry[];
   roles: readonly { id: string; privileges: readonly string[] }[];
   users: readonly User[];
+  /** The user or token with which Template Hub logs in. */
+  ownAccount?: string;
 }
 
 type User = Awaited<ReturnType<typeof listUsers>>[number];
@@ -34,7 +36,10 @@ export interface HeldPrivilege {
 export interface GuestAccess {
   /** Changes whenever an entry, a role or a user does. */
   readonly digest: string;
-  /** Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. */
+  /**
+   * Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. Template Hub's own
+   * account is omitted: if it loses a privilege on an original, the copies that it has made are no leak.
+   */
   listExcess(guest: GuestLocation, other: GuestLocation): readonly HeldPrivilege[];
   /** Lists the users and tokens that may create, convert and delete `guest`, but not every guest. */
   listLimitedAccounts(guest: GuestLocation): readonly string[];
@@ -64,14 +69,14 @@ export async function readGuestAccess(
     if (!entries.some(({ path }) => /^\/(?:pool|vms)/.test(path)))
       return createGuestAccess({ entries, roles: [], users: [] });
     const [roles, users] = await Promise.all([listRoles(client, { signal }), listUsers(client, { signal })]);
-    return createGuestAccess({ entries, roles, users });
+    return createGuestAccess({ entries, roles, users, ownAccount: client.account });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     return error.code === 'FORBIDDEN' ? 'forbidden' : 'unavailable';
   }
 }
 
-export function createGuestAccess({ entries, roles, users }: AccessRules): GuestAccess {
+export function createGuestAccess({ entries, roles, users, ownAccount }: AccessRules): GuestAccess {
   const byPath = Map.groupBy(entries, ({ path }) => path);
   const byRole = new Map(
     roles.map(({ id, privileges }) => [id, privileges.filter((name) => name.startsWith('VM.'))]),
@@ -95,6 +100,7 @@ export function createGuestAccess({ entries, roles, users }: AccessRules): Guest
     const own = listGranted(id, groups, guest);
     return [...own, ...ofTokens.filter(({ privilege }) => holds(own, id, privilege))];
   };
+  const ownAccounts = ownAccount === undefined ? [] : [ownAccount, getAccountUser(ownAccount)];
   // A plan repeats each comparison for every node, and a realm can have thousands of users.
   const cache = new Map<string, HeldPrivilege[]>();
   const limitedCache = new Map<string, string[]>();
@@ -121,10 +127,11 @@ export function createGuestAccess({ entries, roles, users }: AccessRules): Guest
     },
     listExcess(guest, other) {
       const key = JSON.stringify([guest, other].map(toPaths));
-      const excess =
-        cache.get(key) ?? users.flatMap((user) => subtract(listHeld(user, guest), listHeld(user, other)));
-      cache.set(key, excess);
-      return excess;
+      return cache.getOrInsertComputed(key, () =>
+        users
+          .flatMap((user) => subtract(listHeld(user, guest), listHeld(user, other)))
+          .filter(({ account }) => !ownAccounts.includes(account)),
+      );
     },
   };
 }

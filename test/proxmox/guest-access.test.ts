@@ -12,13 +12,13 @@ const users = [
 ];
 
 /** Parses comma-separated entries of the form `path id role`. A fourth word turns propagation off. */
-function toAccess(acl: string) {
+function toAccess(acl: string, ownAccount?: string) {
   const entries = acl.split(', ').map((line): AclEntry => {
     const [path = '', id = '', role = '', only] = line.split(' ');
     const account = id.includes('!') ? 'token' : 'user';
     return { path, id, role, type: id.includes('@') ? account : 'group', propagate: !only };
   });
-  return createGuestAccess({ entries, roles, users });
+  return createGuestAccess({ entries, roles, users, ownAccount });
 }
 
 test.each([
@@ -44,6 +44,17 @@ test.each([
   ['/pool/lab/a root@pam!unseparated Admin, /pool/lab/a root@pam Admin', []],
 ])('with the ACL "%s", the limited accounts of a guest in a nested pool are %j', (acl, accounts) => {
   expect(toAccess(acl).listLimitedAccounts({ vmid: 100, pool: 'lab/a' })).toEqual(accounts);
+});
+
+test.each([
+  [undefined, ['ann@pve', 'ann@pve!ci']],
+  ['root@pam!ci', ['ann@pve', 'ann@pve!ci']],
+  ['ann@pve', ['ann@pve!ci']],
+  ['ann@pve!ci', []],
+])('if Template Hub uses the account %s, a copy is exposed to %j', (ownAccount, accounts) => {
+  const access = toAccess('/ ann@pve Clone, / ann@pve!ci Clone, /vms/100 ann@pve NoAccess', ownAccount);
+  const exposed = access.listExcess({ vmid: 200 }, { vmid: 100 }).map(({ account }) => account);
+  expect([...new Set(exposed)]).toEqual(accounts);
 });
 
 const audit = { 'Pool.Audit': true };
