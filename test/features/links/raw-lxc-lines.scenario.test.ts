@@ -83,32 +83,37 @@ test.each([
   expect(pending.map(({ message }) => message.includes('schedule'))).toEqual([expected]);
 });
 
-test('the existing copies of a container with raw lines stay, and still follow its settings', async () => {
+test('the copies of a container that gains raw lines stay, but no lookup gives them until the lines are gone', async () => {
   const { scenario, addContainer, expectLine } = await openLink();
   const runLater = async () => {
     await scenario.advance(15 * 60_000);
     await scenario.run();
   };
+  const listCopies = () => scenario.guests('edge').map(({ vmid }) => vmid);
   await addContainer(9100);
   await scenario.run();
-  const copies = scenario.guests('edge');
+  const copies = listCopies();
   expect(copies).toHaveLength(2);
 
   await scenario.set(9100, tunDevice);
   await runLater();
-  await expectLine(9100, { state: 'PRESENT', reason: null, warnings: [] });
-  expect(await scenario.hubJson('status')).toEqual([]);
-  expect(scenario.guests('edge')).toEqual(copies);
+  await expectLine(9100, { state: 'OUTDATED', reasonCode: 'OPTION_REJECTED' });
+  expect(await scenario.hubJson('status')).toContainEqual(
+    expect.objectContaining({ code: 'OPTION_REJECTED', severity: 'WARNING' }),
+  );
+  expect(await scenario.resolve('vpn', 'edge1')).toBeNull();
+  expect(listCopies()).toEqual(copies);
 
-  await scenario.set(9100, { memory: '768' });
+  await scenario.set(9100, { [rawLine]: null, memory: '768' });
   await runLater();
   expect(await scenario.hubJson('status')).toEqual([]);
-  const updated = scenario.guests('edge');
-  expect(updated[0]).toMatchObject({ vmid: copies[0]?.vmid, config: { memory: '768' } });
+  expect(await scenario.resolve('vpn', 'edge1')).toBe(copies[0]);
+  expect(scenario.guests('edge')[0]).toMatchObject({ config: { memory: '768' } });
 
+  const updated = listCopies();
   await scenario.delete(9100);
   await addContainer(9101, tunDevice);
   await runLater();
   await expectLine(9101, { reasonCode: 'OPTION_REJECTED' });
-  expect(scenario.guests('edge').map(({ vmid }) => vmid)).toEqual(updated.map(({ vmid }) => vmid));
+  expect(listCopies()).toEqual(updated);
 });
