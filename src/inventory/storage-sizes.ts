@@ -6,7 +6,7 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getVolumeUsage, listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
-import { holdsDisks } from '../proxmox/storage-types.ts';
+import { diskContent, holdsDisks } from '../proxmox/storage-types.ts';
 import { isIncompleteName } from './lineage/incomplete-name.ts';
 import type { ClusterObservation, ObservedStorage } from './observation.ts';
 import { VolumeListings } from './scan/schedule.ts';
@@ -111,7 +111,7 @@ export async function countGuests(
     const guests = regularGuests.filter((guest) => guest.node === node);
     const choices = candidates.filter((other) => other.node === node);
     if (choices.length < 2 || !choices.includes(storage)) return storage;
-    const contents = new Set(guests.map(({ kind }) => (kind === 'qemu' ? 'images' : 'rootdir')));
+    const contents = new Set(guests.map(({ kind }) => diskContent[kind]));
     const lists = await Promise.all(
       [...contents]
         .filter((content) => storage.content.includes(content))

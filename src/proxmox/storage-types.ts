@@ -48,6 +48,9 @@ export function buildContentCommand(
   return `pvesm set ${quoteShell(storage)} --content ${quoteShell(types.join(','))}`;
 }
 
+/** The content type under which a storage accepts and lists the disks of each kind of guest. */
+export const diskContent: Readonly<Record<GuestKind, string>> = { qemu: 'images', lxc: 'rootdir' };
+
 /** Returns whether a storage with the given content types accepts the disks of VMs or containers. */
 export function holdsDisks(content: readonly string[]): boolean {
   return content.includes('images') || content.includes('rootdir');

@@ -8,6 +8,7 @@
 import { areShared } from '../../inventory/shared-storage.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
+import { diskContent } from '../../proxmox/storage-types.ts';
 import type { BaseOrder } from './base-orders.ts';
 import { defaultPolicy, type ReplicationPolicy } from './policy/policy.ts';
 import { formatReplicaName, type NameParts } from './policy/replica-name.ts';
@@ -34,8 +35,9 @@ export function getBasePolicy(
   { nodes, storage, pool, vmidRange, allowFullClones }: BaseOrder,
   { kind, storages }: PolicyFacts,
 ): ReplicationPolicy {
-  const diskContent = kind === 'lxc' ? 'rootdir' : 'images';
-  const usable = storages.find(({ name, content }) => name === storage && content.includes(diskContent));
+  const usable = storages.find(
+    ({ name, content }) => name === storage && content.includes(diskContent[kind]),
+  );
   return {
     ...cluster,
     mode: 'ALL_NODES',

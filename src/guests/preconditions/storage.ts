@@ -3,7 +3,7 @@ import type { ObservedStorage } from '../../inventory/observation.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
-import { getLinkedCloneSupport, isFileStorage } from '../../proxmox/storage-types.ts';
+import { diskContent, getLinkedCloneSupport, isFileStorage } from '../../proxmox/storage-types.ts';
 
 /** A cluster's storages, indexed by node and name. */
 export interface StorageMap {
@@ -100,7 +100,7 @@ function sortByPreference(node: string, all: readonly ObservedStorage[]): Observ
 
 /** Returns whether the storage is active and allows disks of this guest kind. */
 export function acceptsDisks(storage: ObservedStorage, kind: GuestKind): boolean {
-  return storage.active && storage.content.includes(kind === 'qemu' ? 'images' : 'rootdir');
+  return storage.active && storage.content.includes(diskContent[kind]);
 }
 
 /** The storages that will hold a guest's disks. */

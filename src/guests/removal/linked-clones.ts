@@ -4,6 +4,7 @@ import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listGuestDisks } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { parseDisk, type Disk } from '../../proxmox/guests/disks.ts';
+import { diskContent } from '../../proxmox/storage-types.ts';
 import { isBackedBy, isCloneOf, mayUseOldVolume, type LinkedTemplate } from '../clone-matcher.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { shareReads, type SharedReads } from './shared-reads.ts';
@@ -118,7 +119,7 @@ async function listOldVolumes(
   storages: readonly StorageResource[],
 ): Promise<Disk[]> {
   const current = listStorages(config);
-  const content = kind === 'qemu' ? 'images' : 'rootdir';
+  const content = diskContent[kind];
   const lists = await Promise.all(
     storages
       .filter((other) => other.node === node && other.available && other.content.includes(content))

@@ -7,11 +7,13 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestResource, StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getVolumeUsage, listStorageContent, type StorageVolume } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { findFileOwner } from '../../proxmox/guests/disks.ts';
+import { diskContent } from '../../proxmox/storage-types.ts';
 import { toVolumeName } from '../lineage/generation.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { isProbeDue } from './schedule.ts';
-import { diskContent, type ExpiryInput } from './volumes.ts';
+import type { ExpiryInput } from './volumes.ts';
 
 interface ProbeOptions {
   client: ProxmoxClient;
@@ -78,7 +80,8 @@ async function isUnchanged(
     return used === (await getVolumeUsage(client, { node, storage, volume }, { signal }));
   // File storage runs `qemu-img` only for the disks of the given VMID, whereas LVM runs one `lvs` for all volumes in
   // any case (`list_images` in pve-storage).
-  const filter = { content: diskContent[guest.kind], vmid: type?.startsWith('lvm') ? undefined : guest.vmid };
+  const vmid = type?.startsWith('lvm') ? undefined : (findFileOwner(volume) ?? guest.vmid);
+  const filter = { content: diskContent[guest.kind], vmid };
   const volumes = await listings.getOrInsertComputed(JSON.stringify(filter), () =>
     listStorageContent(client, { node, storage }, { ...filter, signal }),
   );

@@ -7,6 +7,7 @@ import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
+import { diskContent } from '../../proxmox/storage-types.ts';
 import { readStorageNodes } from '../cluster-facts.ts';
 import { isCopiedDisk, toVolumeName } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
@@ -195,9 +196,6 @@ async function isBeingDestroyed(
   const tasks = await ignoreProxmoxError(listNodeTasks(client, node, { source: 'active', vmid, signal }));
   return tasks?.some(({ running, type }) => running && isDestruction(type)) ?? false;
 }
-
-/** The content type under which a storage lists the disks of each kind of guest. */
-export const diskContent = { qemu: 'images', lxc: 'rootdir' };
 
 function findListableStorage({ node, kind }: ObservedTemplate, disk: Disk, { storages }: VolumeCheck) {
   const storage = storages.find((candidate) => candidate.node === node && candidate.name === disk.storage);

@@ -46,6 +46,15 @@ export function hasOwnBase(disks: readonly Disk[], vmid: number): boolean {
   return disks.some(({ volume = '' }) => own.test(volume));
 }
 
+/**
+ * Returns the VMID under which file storage lists a disk, which is the name of the disk's directory. A guest can use a
+ * disk of another VMID. Returns undefined for a volume on other storage.
+ */
+export function findFileOwner(volume: string): number | undefined {
+  const [, vmid] = /[:/](\d+)\/[^/]+$/.exec(volume) ?? [];
+  return vmid === undefined ? undefined : Number(vmid);
+}
+
 /** Detects a passed-through device or bind mount, which cannot be cloned. */
 export function isHostDisk(disk: Disk): boolean {
   return disk.storage === undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;

@@ -89,6 +89,18 @@ test('a periodic scan probes the disks of each original by its VMID, and lists o
   expect(await scan(5)).toMatchObject({ listings: [], probes: ['/nodes/pve1/storage/local/content?vmid'] });
 });
 
+test('a disk that is named after another VMID is probed by that VMID, so its storage is not listed again', async () => {
+  const { scan, simulator, cache } = await openLab();
+  const name = '777/base-777-disk-0.qcow2';
+  const volume = { storage: 'local', node: 'pve1', name, vmid: 777, format: 'qcow2', size: '1G' };
+  await simulator.control({ do: 'add-volume', volume });
+  await simulator.control({ do: 'set-guest', vmid: 100, config: { scsi1: `local:${name}` } });
+  expireCache(cache);
+  const { templates } = await scan();
+  expect(templates[0]?.details?.diskTimes).toHaveProperty('scsi1');
+  expect((await scan(5)).listings).toEqual([]);
+});
+
 test('a storage that fails a probe is not probed again until it can be listed', async () => {
   const { scan, failing } = await openLab();
   failing.add('/nodes/pve1/storage/local/content');
