@@ -1,4 +1,7 @@
-/** Reading all templates of a cluster costs more than evaluating them, and most writes change a few of them or none. */
+/**
+ * Lets an evaluation read only the templates that the change feed names. Reading all templates of a cluster costs more
+ * than evaluating them, and most writes change few or none.
+ */
 import type { FeedEntry } from '../../store/change-feed.ts';
 import type { Store } from '../../store/store.ts';
 import { readSnapshotTemplates, type ClusterSnapshot, type TemplateReader } from './snapshot.ts';

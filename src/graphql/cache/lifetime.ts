@@ -13,7 +13,7 @@ import { clockFields, storedFields } from './cacheable-fields.ts';
 /** How long the response to a document may be reused if nothing that it has read changes. */
 export type Lifetime = 'NONE' | 'THIS_SECOND' | 'UNLIMITED';
 
-/** Returns the shortest lifetime of the fields in a valid document. Only queries have one. */
+/** Returns the shortest lifetime of the fields in a valid document, or `NONE` if it has a mutation or subscription. */
 export function findLifetime(schema: GraphQLSchema, document: DocumentNode): Lifetime {
   const typeInfo = new TypeInfo(schema);
   let lifetime: Lifetime = 'UNLIMITED';

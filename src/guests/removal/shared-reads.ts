@@ -14,7 +14,7 @@ export interface SharedReads {
   findConfig(address: GuestAddress): Promise<GuestConfig | undefined>;
 }
 
-/** Sends each request once, unless it fails. */
+/** Reuses the response to each request. A request that has failed is sent again. */
 export function shareReads(client: ProxmoxClient, signal?: AbortSignal): SharedReads {
   let resources: ClusterResources | undefined;
   const configs = new Map<number, GuestConfig | undefined>();

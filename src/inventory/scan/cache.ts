@@ -153,10 +153,10 @@ export class GuestCache {
   }
 
   /**
-   * Makes the next scan read the given guests (by default, all) and check their volumes again. Expired entries are
-   * still used for offline nodes.
+   * Makes the next scan read the given guests and check their volumes again. Expired entries are still used for
+   * offline nodes.
    */
-  expire(vmids: Iterable<number> = this.#open().keys()): void {
+  expire(vmids: Iterable<number>): void {
     for (const vmid of vmids) {
       const guest = this.get(vmid);
       if (guest?.fingerprint) this.set(vmid, { ...guest, fingerprint: '' });

@@ -9,7 +9,7 @@ import type { CacheMiss, Recording } from '../../graphql/cache/recording.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Dependencies } from '../../store/dependencies.ts';
 import { isUnchanged, type Revision, type TableVersions } from '../../store/revision.ts';
-import { computeEtag, type EventStream, type Reply } from './reply.ts';
+import { computeEtag, isReply, type EventStream, type Reply } from './reply.ts';
 
 /**
  * Returns the current response for `key`, or else calls `load`, which must pass its argument on to the GraphQL context.
@@ -140,12 +140,8 @@ export function createResponseCache({
   };
 }
 
-function isReply(loaded: Reply | EventStream): loaded is Reply {
-  return 'status' in loaded;
-}
-
 function isCurrent({ tables, versions, loadedAt, expiresAt }: Entry, moment: Moment): boolean {
-  // A clock that was set back also ends an entry.
+  // A clock that was set back also invalidates an entry.
   if (moment.now >= expiresAt || moment.now < loadedAt) return false;
   return tables.every((table, index) => moment.versions.get(table) === versions[index]);
 }

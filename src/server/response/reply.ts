@@ -21,6 +21,10 @@ export interface EventStream {
   readonly end: () => void;
 }
 
+export function isReply(response: Reply | EventStream): response is Reply {
+  return 'status' in response;
+}
+
 export const jsonContentType = 'application/json; charset=utf-8';
 
 /** Header that forbids caching a response. */

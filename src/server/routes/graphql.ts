@@ -11,7 +11,14 @@ import { bodyLimitOptions } from '../graphql/body-limit.ts';
 import type { StreamLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
 import type { ResponseCache } from '../response/cache.ts';
-import { replyError, revalidate, sendReply, type EventStream, type Reply } from '../response/reply.ts';
+import {
+  isReply,
+  replyError,
+  revalidate,
+  sendReply,
+  type EventStream,
+  type Reply,
+} from '../response/reply.ts';
 import { rejectOtherMethods } from './methods.ts';
 
 export interface GraphqlRouteOptions {
@@ -48,7 +55,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
     // The key has all that Yoga gets: the document, the operation's name and the variables are in the URL or the body.
     const key = JSON.stringify([request.scopeKey, request.url, init]);
     const response = await options.cache(key, (miss) => execute(reply, init, { ended, miss }));
-    return 'status' in response ? sendReply(reply, response) : sendStream(reply, response);
+    return isReply(response) ? sendReply(reply, response) : sendStream(reply, response);
   }
 
   async function execute(
