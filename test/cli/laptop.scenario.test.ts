@@ -120,14 +120,14 @@ it('prints remedies for the database of the flag, although the variable names a 
 });
 
 it('names the server in a confirmation', () =>
-  withResponse({ payload: { records: [], userErrors: [] } }, async (url) => {
+  withResponse({ payload: { records: [], digest: 'd', userErrors: [] } }, async (url) => {
     const { code, stderr } = await hub('cluster forget old --json', { TEMPLATE_HUB_URL: url });
     expect(stderr).toContain(url);
     expect(code).toBe(2);
   }));
 
 it('treats Ctrl-C at a confirmation as an interruption', () =>
-  withResponse({ payload: { records: [], userErrors: [] } }, async (url) => {
+  withResponse({ payload: { records: [], digest: 'd', userErrors: [] } }, async (url) => {
     expect(await confirmInProcess(['cluster', 'forget', 'old', '--server', url], '\u0003', temp)).toBe(130);
   }));
 
