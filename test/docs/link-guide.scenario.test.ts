@@ -103,7 +103,7 @@ function listImages(lab: Lab, name: string) {
 }
 
 async function setUpLink(lab: Lab): Promise<void> {
-  const [account, entry = '', commands] = readSection('Set up a link');
+  const [account, _underTokenPolicy, entry = '', commands] = readSection('Set up a link');
   const { value } = z.object({ value: z.string() }).parse(JSON.parse(await paste(lab, account)));
   const file = z.object({ links: z.array(z.looseObject({})) });
   lab.configure({}, file.parse(parse(entry.replace(/=[0-]+/, `=${value}`))));

@@ -25,6 +25,8 @@ async function open(size = 20): Promise<void> {
   const clusters = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [] }).clusters.map(
     (cluster) => ({
       ...cluster,
+      // Later versions get a linked clone, which cannot fill the source's pool.
+      version: '8.4.21',
       storages: [{ id: storage, type: 'lvmthin' as const, total: 100 * gib, options }],
       guests: cluster.guests?.map((guest) => ({ ...guest, disks })),
       roles: [{ id: 'TemplateHub', privileges }],

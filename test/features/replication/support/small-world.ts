@@ -5,7 +5,7 @@ const gibibyte = 1024 ** 3;
 
 type GuestInput = NonNullable<NonNullable<WorldInput['clusters'][number]['guests']>[number]>;
 
-/** A stock installation's storage (the default is LVM-thin), or the directory `data` with qcow2 disks on Proxmox VE 8. */
+/** A stock installation's storage (the default is LVM-thin), or the directory `data` with qcow2 disks. */
 export type LocalStorage = StockStorage | 'data';
 
 export interface SmallWorld {
