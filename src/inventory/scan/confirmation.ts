@@ -13,6 +13,7 @@ import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { readGuest } from './guests.ts';
 import { checkLocks } from './locks.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
+import { addStampReadings } from './stamps.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes } from './volumes.ts';
 
@@ -35,7 +36,12 @@ export interface ConfirmOptions {
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
   const { result: withNodes } = await repeatUntilStable(() => confirmNodes(options), options.cache.conflicts);
   const withVolumes = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
-  const confirmed = await checkLocks(withVolumes, options);
+  // A source's stamp must be recorded before its copies are made, and rereading the source has dropped the readings.
+  const withStamps = await addStampReadings(withVolumes, {
+    ...options,
+    known: options.observation.templates,
+  });
+  const confirmed = await checkLocks(withStamps, options);
   options.cache.guests.pack();
   return confirmed;
 }

@@ -50,12 +50,21 @@ describe('confirmObservation', () => {
     expect(cluster.takeCalls()).toEqual([
       '/nodes/pve1/qemu/100/config',
       '/nodes/pve1/storage/local/content',
+      '/nodes/pve1/tasks',
       '/nodes/pve2/lxc',
       '/nodes/pve2/qemu',
       '/nodes/pve3/lxc',
       '/nodes/pve3/qemu',
     ]);
   });
+
+  it.each(['pve1', 'pve2'])(
+    'takes the readings for the stamp of a source again, with a target on %s',
+    async (node) => {
+      const { templates } = await confirm([node]);
+      expect(templates[0]?.details).toMatchObject({ taskTrail: {}, diskUsage: {} });
+    },
+  );
 
   it('detects a source that was rebuilt or converted to a VM', async () => {
     const [source] = cluster.guests;
