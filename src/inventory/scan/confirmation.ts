@@ -36,7 +36,8 @@ export interface ConfirmOptions {
 export async function confirmObservation(options: ConfirmOptions): Promise<ClusterObservation> {
   const { result: withNodes } = await repeatUntilStable(() => confirmNodes(options), options.cache.conflicts);
   const withVolumes = await checkTemplateVolumes(await rereadSources(withNodes, options), options);
-  // A source's stamp must be recorded before its copies are made, and rereading the source has dropped the readings.
+  // Rereading a template can discard its tasks and disk usage. Its content stamp needs them, and must be recorded
+  // before the template is copied.
   const withStamps = await addStampReadings(withVolumes, {
     ...options,
     known: options.observation.templates,

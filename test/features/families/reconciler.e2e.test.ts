@@ -211,7 +211,9 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     const revoked = await service.revoke({ family: 'ubuntu', version: '3', reason: 'bad key', actor });
     expect(revoked).toMatchObject({ channels: ['stable'], classIds: [] });
     const postponement = { family: 'ubuntu', version: '3', reason: 'later', from: new Date('2999'), actor };
-    expect(await service.revoke(postponement)).toMatchObject({ from: revoked.from, channels: ['stable'] });
+    // `latest` has left the version already.
+    const repeated = { ...revoked, latestVersion: undefined, digest: expect.any(String) };
+    expect(await service.revoke(postponement)).toEqual(repeated);
     expect((await show()).channels).toEqual(['latest 2', 'stable 3']);
     await expect(promote('3', { force: true })).rejects.toMatchObject({ code: 'VERSION_REVOKED' });
     expect(await rollback()).toMatchObject({ from: '3', to: '2' });

@@ -59,9 +59,10 @@ describe('confirmObservation', () => {
   });
 
   it.each(['pve1', 'pve2'])(
-    'takes the readings for the stamp of a source again, with a target on %s',
+    'takes the readings for the stamp of an edited source again, with a target on %s',
     async (node) => {
-      const { templates } = await confirm([node]);
+      const edit = () => Object.assign(cluster.guests[0]?.config ?? {}, { memory: '768' });
+      const { templates } = await confirm([node], { before: edit });
       expect(templates[0]?.details).toMatchObject({ taskTrail: {}, diskUsage: {} });
     },
   );
