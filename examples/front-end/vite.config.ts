@@ -1,6 +1,9 @@
 /** Serves the example and passes its `/graphql` requests to Template Hub, so that the page needs no CORS. */
 import type { IncomingMessage } from 'node:http';
 import { defineConfig } from 'vite';
+import { createLocalUserLookup, systemSockets } from '../../src/server/auth/local-user.ts';
+
+const identifyLocalUser = createLocalUserLookup(systemSockets);
 
 /** Without tokens, Template Hub takes every request through this proxy for one from the user who runs Vite. */
 function isFromOwnPage({ headers: { origin, host }, socket }: IncomingMessage): boolean {
@@ -17,8 +20,13 @@ export default defineConfig(() => ({
     proxy: {
       '/graphql': {
         target: process.env['TEMPLATE_HUB_URL'] ?? 'http://127.0.0.1:8080',
-        // Vite responds to false with 404.
-        bypass: (request) => (isFromOwnPage(request) ? undefined : false),
+        bypass: async (request) => {
+          // Vite responds to false with 404.
+          if (!isFromOwnPage(request)) return false;
+          // Template Hub requires a token of a request that names a proxy.
+          if ((await identifyLocalUser(request.socket)) === 'UNTRUSTED') request.headers.via = '1.1 vite';
+          return undefined;
+        },
       },
     },
   },

@@ -1,6 +1,8 @@
+import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import got from 'got';
 import { createServer } from 'vite';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -67,6 +69,25 @@ test('the development proxy serves no other origin or host name, and no other fi
   expect(await hub.store.prisma.replicationRun.count()).toBe(1);
   const outside = join(import.meta.dirname, '../../schema.graphql');
   expect((await fetch(`${origin}/@fs${outside}`)).status).toBe(403);
+});
+
+/** Asks for the caller's role from a process of another user, and returns the HTTP status. */
+async function askAsOtherUser(origin: string, headers: Record<string, string> = {}): Promise<number> {
+  const request = JSON.stringify([`${origin}/graphql?query={viewer{role}}`, { headers }]);
+  const script = `process.setuid(54321); fetch(...${request}).then(({ status }) => console.log(String(status)));`;
+  return Number(await text(spawn(process.execPath, ['--eval', script]).stdout));
+}
+
+// Only root can become another user.
+test.runIf(process.getuid?.() === 0).each([
+  { settings: {}, status: 403 },
+  { settings: { apiToken }, status: 200 },
+])('another user needs a token behind the development proxy too ($status)', async ({ settings, status }) => {
+  const hub = await startHubWithRuns({ settings });
+  onTestFinished(() => hub.close());
+  const origin = await serveExample(hub.url);
+  expect(await askAsOtherUser(origin)).toBeOneOf([401, 403]);
+  expect(await askAsOtherUser(origin, { authorization: `Bearer ${apiToken}` })).toBe(status);
 });
 
 test('without the proxy, the example front end works only from a listed origin and only with a token', async () => {
