@@ -171,10 +171,11 @@ export async function approveRemovals(
   store: Store,
   { clusterId, vmids, confirm, expectedDigest, dryRun = false }: ApprovalRequest,
 ): Promise<PendingRemoval[]> {
+  const named = vmids && new Set(vmids);
   const waiting = (await listPendingRemovals(store.prisma, clusterId)).filter(
-    ({ vmid, needsApproval }) => needsApproval && (vmids?.includes(vmid) ?? true),
+    ({ vmid, needsApproval }) => needsApproval && (named?.has(vmid) ?? true),
   );
-  const unknown = vmids?.find((vmid) => !waiting.some((removal) => removal.vmid === vmid));
+  const [unknown] = named?.difference(new Set(waiting.map(({ vmid }) => vmid))) ?? [];
   if (unknown !== undefined)
     throw new JobError(
       'TEMPLATE_NOT_FOUND',

@@ -14,8 +14,11 @@ export const maxRequestBytes = 100_000;
 /** Maximum number of values in all variables. A variable counts each time that the document uses it. */
 const maxValues = 100_000;
 
-/** The fields with a higher limit than `maxEntries`. A client cannot split what a preview has returned. */
-const longLists: ReadonlyMap<string | undefined, number> = new Map([['previewedVmids', 50_000]]);
+/** The input fields with a higher limit than `maxEntries`, by mutation. A client cannot split what a preview has returned. */
+const longLists: ReadonlyMap<string, number> = new Map([
+  ['approveRemovals.vmids', 50_000],
+  ['removeReplicas.previewedVmids', 50_000],
+]);
 
 /** The name of the arguments and input fields that take a roster. Their resolvers check its length. */
 const rosterField = 'roster';
@@ -54,34 +57,40 @@ export function useVariableLimits(): Plugin {
 function checkVariables({ document, variableValues }: ExecutionArgs): GraphQLError | undefined {
   let remaining = maxValues;
 
-  function check(value: unknown, path: readonly string[], field?: string): GraphQLError | undefined {
+  function check(value: unknown, path: readonly string[], { owner, field }: Place): GraphQLError | undefined {
     remaining -= 1;
     if (remaining < 0) return tooMany(`The variables have more than ${formatLimit(maxValues)} values.`);
     if (typeof value === 'string')
       return value.length > maxRequestBytes && field !== rosterField ? requestTooLarge() : undefined;
     if (typeof value !== 'object' || value === null) return undefined;
-    const limit = longLists.get(field) ?? maxEntries;
+    const limit = longLists.get(`${owner}.${field}`) ?? maxEntries;
     if ((Array.isArray(value) ? value : Object.keys(value)).length > limit)
       return tooMany(`"$${path.join('.').slice(0, 200)}" has more than ${formatLimit(limit)} values.`);
     for (const [key, inner] of Object.entries(value)) {
       if (key.length > maxRequestBytes) return requestTooLarge();
-      const error = check(inner, [...path, key], key);
+      const error = check(inner, [...path, key], { owner, field: key });
       if (error) return error;
     }
     return undefined;
   }
 
-  for (const { name, field } of listVariableUses(document)) {
-    const error = check(variableValues?.[name], [name], field);
+  for (const { name, ...place } of listVariableUses(document)) {
+    const error = check(variableValues?.[name], [name], place);
     if (error) return error;
   }
   return undefined;
 }
 
-interface VariableUse {
-  readonly name: string;
-  /** The argument or input field whose value the variable is. */
+/** Where a value is used. */
+interface Place {
+  /** The selected field that has the value in its arguments. */
+  readonly owner: string | undefined;
+  /** The argument or input field whose value it is. */
   readonly field: string | undefined;
+}
+
+interface VariableUse extends Place {
+  readonly name: string;
 }
 
 /** Yoga caches parsed documents, so most requests find their entry. */
@@ -90,9 +99,13 @@ const variableUses = new WeakMap<DocumentNode, readonly VariableUse[]>();
 function listVariableUses(document: DocumentNode): readonly VariableUse[] {
   return variableUses.getOrInsertComputed(document, () => {
     const uses: VariableUse[] = [];
+    let owner: string | undefined;
     visit(document, {
       VariableDefinition: () => false,
-      Variable: ({ name }, _key, parent) => void uses.push({ name: name.value, field: getFieldName(parent) }),
+      // A field's arguments are visited before its selections.
+      Field: ({ name }) => void (owner = name.value),
+      Variable: ({ name }, _key, parent) =>
+        void uses.push({ name: name.value, owner, field: getFieldName(parent) }),
     });
     return uses;
   });

@@ -49,6 +49,21 @@ describe('the limit on lists', () => {
     expect(data).toEqual({ removeReplicas: { userErrors: [{ code: 'OFFLINE' }] } });
   });
 
+  it('lets a client approve thousands of removals, but takes no other list of that name', async () => {
+    const hub = await start();
+    const vmids = Array.from({ length: 10_000 }, (_, index) => 90_000 + index);
+    const send = (field: string, type: string) =>
+      hub.query(`mutation ($input: ${type}!) { result: ${field}(input: $input) { userErrors { code } } }`, {
+        input: { clusterId: 'lab', vmids },
+      });
+    expect(await send('approveRemovals', 'ApproveRemovalsInput')).toMatchObject({
+      data: { result: { userErrors: [{ code: 'OFFLINE' }] } },
+    });
+    expect(await send('replicate', 'ReplicateInput')).toMatchObject({
+      errors: [{ extensions: { code: 'BAD_USER_INPUT' } }],
+    });
+  });
+
   it('applies to subscriptions', async () => {
     const query = 'subscription ($after: Int) { templateChanged(after: $after) { kind } }';
     const body = JSON.stringify({ query, variables: { after: Array(1001).fill(1) } });
