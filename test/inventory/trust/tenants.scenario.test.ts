@@ -54,6 +54,26 @@ describe("without a trust rule, a tenant's template", () => {
     },
   );
 
+  test('displaces nothing while its configuration cannot be read', async () => {
+    const site = await openSite();
+    await site.make(300, 'ubuntu', 'ours');
+    await site.run();
+    const listOthers = () =>
+      site.guests().flatMap(({ vmid, config }) => (vmid === 500 ? [] : [[vmid, config['name']]]));
+    const before = listOthers();
+    await site.grant('/vms/500');
+    await site.make(500, 'ubuntu', 'forged', { node: 'pve2' });
+    const path = '/nodes/pve2/qemu/500/config';
+    await site.apply({
+      do: 'fault-on',
+      fault: { kind: 'refuse', status: 500, reason: 'failed', method: 'GET', path },
+    });
+    await site.run();
+
+    expect(await site.gives('ubuntu')).toEqual(['ours', 'ours']);
+    expect(listOthers()).toEqual(before);
+  });
+
   test('does not join a family', async () => {
     const site = await openSite({ families: [familyOf('debian')] });
     await site.make(300, 'debian-1.0.0', 'ours');
