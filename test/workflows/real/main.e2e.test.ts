@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
+import { checkout } from '../../../scripts/package/application.ts';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { readWorld } from '../../../src/simulator/world/schema.ts';
 
@@ -85,6 +86,13 @@ test('passes, and leaves the cluster as it was', async () => {
   expect(output).not.toContain(secret);
   expect(code).toBe(0);
   expect(cluster.describe()).toEqual(before);
+});
+
+test('tests the program that PROXMOX_TEST_PROGRAM names', async () => {
+  const cluster = await openCluster();
+  const runWith = (program: string) => cluster.start(shortWorkflow, { PROXMOX_TEST_PROGRAM: program }).result;
+  expect(await runWith('/bin/false')).toMatchObject({ code: 1, output: expect.stringContaining('failed=1') });
+  expect(await runWith(join(checkout, 'bin', 'template-hub.js'))).toMatchObject({ code: 0 });
 });
 
 test('simultaneous commands with separate ranges pass, and one with an overlapping range is refused', async () => {

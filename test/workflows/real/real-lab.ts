@@ -7,7 +7,7 @@ import { clusterId, vmidsPerWorkflow, type Lab, type Labels, type LabSettings } 
 import { formatNamePrefix } from './cleanup.ts';
 import type { TestCluster } from './cluster.ts';
 import { confineClient, requireInRange } from './confinement.ts';
-import { ServerProcess } from './server-process.ts';
+import { buildConfinedCommand, ServerProcess, type ServerCommand } from './server-process.ts';
 import type { Settings } from './settings.ts';
 import { isInRange, type VmidRange } from './vmids.ts';
 
@@ -76,7 +76,11 @@ export async function openRealLab(
     join(folder, 'clusters.json'),
     JSON.stringify(buildClustersFile(site, range, settings), null, 2),
   );
-  const server = new ServerProcess(folder, range, { [`PVE_TOKEN_${clusterId.toUpperCase()}`]: site.token });
+  const { program } = site.settings;
+  const serverCommand: ServerCommand = program === undefined ? buildConfinedCommand(range) : [program];
+  const server = new ServerProcess(folder, serverCommand, {
+    [`PVE_TOKEN_${clusterId.toUpperCase()}`]: site.token,
+  });
   await server.start();
   let isRunning = true;
   const stop = (cause: 'SIGTERM' | 'SIGKILL') => {

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { z } from 'zod';
 import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { readWorld } from '../../../src/simulator/world/schema.ts';
-import { ServerProcess } from './server-process.ts';
+import { buildConfinedCommand, ServerProcess } from './server-process.ts';
 
 function createServer(environment: Record<string, string>, connection = {}): ServerProcess {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-server-'));
@@ -17,7 +17,7 @@ function createServer(environment: Record<string, string>, connection = {}): Ser
     ...connection,
   };
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters: [cluster] }));
-  const server = new ServerProcess(folder, { first: 700, last: 719 }, environment);
+  const server = new ServerProcess(folder, buildConfinedCommand({ first: 700, last: 719 }), environment);
   onTestFinished(async () => {
     await server.stop('SIGKILL');
     rmSync(folder, { recursive: true, force: true });

@@ -14,7 +14,7 @@ import { confirmCommand } from '../../campaigns/fault/support/printed-commands.t
 import type { Outcome } from '../../cli/support.ts';
 import type { VmidRange } from './vmids.ts';
 
-const program = fileURLToPath(new URL('confined-server.ts', import.meta.url));
+const confinedServer = fileURLToPath(new URL('confined-server.ts', import.meta.url));
 /** The heap options that `bin/template-hub.js` gives a server. */
 const nodeFlags = manifest.config.nodeFlags.split(' ');
 const requestLimitMs = 60_000;
@@ -30,9 +30,17 @@ const responseSchema = z.object({
   errors: z.unknown().optional(),
 });
 
+/** A program and the arguments that precede `serve`. */
+export type ServerCommand = readonly [program: string, ...args: string[]];
+
+/** Returns the command that runs the checkout, and lets it change only the guests of a range. */
+export function buildConfinedCommand({ first, last }: VmidRange): ServerCommand {
+  return [process.execPath, ...nodeFlags, confinedServer, String(first), String(last)];
+}
+
 export class ServerProcess {
   readonly #folder: string;
-  readonly #range: VmidRange;
+  readonly #command: ServerCommand;
   readonly #environment: Readonly<Record<string, string | undefined>>;
   readonly #apiToken = randomBytes(24).toString('hex');
   #child: ChildProcess | undefined;
@@ -42,12 +50,11 @@ export class ServerProcess {
 
   /**
    * @param folder - Holds `clusters.json`, and gets the database and the log.
-   * @param range - The only guests that the server can change.
    * @param secrets - Further environment variables.
    */
-  constructor(folder: string, range: VmidRange, secrets: Readonly<Record<string, string>>) {
+  constructor(folder: string, command: ServerCommand, secrets: Readonly<Record<string, string>>) {
     this.#folder = folder;
-    this.#range = range;
+    this.#command = command;
     const inherited = Object.entries(process.env).filter(([name]) => inheritedNames.test(name));
     this.#environment = {
       ...Object.fromEntries(inherited),
@@ -59,15 +66,11 @@ export class ServerProcess {
 
   /** Returns once the server listens. @throws {HubError} `SERVER_FAILED` if it exits first. */
   start(): Promise<void> {
-    const { first, last } = this.#range;
-    const child = spawn(
-      process.execPath,
-      [...nodeFlags, program, String(first), String(last), 'serve', '--port', '0', '--json'],
-      {
-        cwd: this.#folder,
-        env: this.#environment,
-      },
-    );
+    const [program, ...args] = this.#command;
+    const child = spawn(program, [...args, 'serve', '--port', '0', '--json'], {
+      cwd: this.#folder,
+      env: this.#environment,
+    });
     const log: string[] = [];
     const exitReport = Promise.withResolvers<string>();
     this.#child = child;

@@ -1,4 +1,5 @@
 /** The settings of `npm run test:proxmox`, which come from the environment. */
+import { isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { parseToken } from '../../../src/domain/account.ts';
 import { parseEndpoint, type Endpoint } from '../../../src/lib/endpoint.ts';
@@ -16,6 +17,8 @@ export interface Settings {
   readonly range: VmidRange;
   /** A command that runs a shell line on a node, `none` or `simulator`. Undefined means SSH, if that works. */
   readonly shell: string | undefined;
+  /** The path of an installed `template-hub`, which is tested instead of the checkout. */
+  readonly program: string | undefined;
 }
 
 export const defaultShell = 'ssh -o BatchMode=yes -o ConnectTimeout=10 root@{address}';
@@ -45,6 +48,9 @@ Set these environment variables:
                             remove stale locks; "none"; or "simulator".
                             The default is:
                   ${defaultShell}
+  PROXMOX_TEST_PROGRAM      optional: the absolute path of an installed
+                            template-hub, to test instead of this checkout.
+                            Only its configuration keeps it within the range.
 
 See docs/development/real-cluster.md.`;
 
@@ -65,6 +71,7 @@ const environmentSchema = z.object({
     .transform((text) => ({ first: Number(text.split('-')[0]), last: Number(text.split('-')[1]) }))
     .refine(({ first, last }) => last - first + 1 >= vmidsPerLab, `must hold at least ${vmidsPerLab} VMIDs`),
   PROXMOX_TEST_SHELL: z.string().optional(),
+  PROXMOX_TEST_PROGRAM: z.string().refine(isAbsolute, 'must be an absolute path').optional(),
 });
 
 /** @throws {HubError} `INVALID_SETTINGS`, with a line for each variable that is missing or invalid, but no values. */
@@ -83,5 +90,6 @@ export function readSettings(environment: Readonly<Record<string, string | undef
     secondStorage: data.PROXMOX_TEST_SECOND_STORAGE,
     range: data.PROXMOX_TEST_VMIDS,
     shell: data.PROXMOX_TEST_SHELL,
+    program: data.PROXMOX_TEST_PROGRAM,
   };
 }
