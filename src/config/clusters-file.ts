@@ -10,7 +10,7 @@ import { clusterEntryKeys } from './cluster-entry.ts';
 import type { Environment } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
 import { findOffset, formatPath, type Locate } from './locations.ts';
-import { readTextFile } from './text-file.ts';
+import { describeFileError, readTextFile } from './text-file.ts';
 
 /**
  * Returns the absolute path of the clusters file: CLUSTERS_FILE, else an existing `clusters.json`, else
@@ -110,7 +110,7 @@ function readText(options: { file: string; required: boolean }, issues: ConfigIs
     if (isMissing && !options.required) return undefined;
     const message = isMissing
       ? 'does not exist; create it with "template-hub init" or correct CLUSTERS_FILE'
-      : describeError(error);
+      : describeFileError(error);
     issues.push({ where: options.file, message, isDenied: isAccessDenied(error) });
     return undefined;
   }

@@ -147,7 +147,10 @@ function toRefusal(status: number, body: unknown, endpoint: string): CommandFail
   const reason = toSingleLine(error ?? errors?.[0]?.message ?? 'no reason given').replace(/\.$/, '');
   if (status === 401 || status === 403) {
     const code = status === 401 ? 'UNAUTHENTICATED' : 'FORBIDDEN';
-    return new CommandFailed(code, `Access to ${endpoint} denied: ${reason}. Check API_TOKEN.`);
+    return new CommandFailed(
+      code,
+      `Access to ${endpoint} denied: ${reason}. This command takes its token from API_TOKEN.`,
+    );
   }
   if (status === 413) return tooLargeError(endpoint, reason);
   if (status === 429)

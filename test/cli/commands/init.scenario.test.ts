@@ -86,6 +86,7 @@ describe('in a terminal', () => {
     const { value: secret } = z.object({ value: z.string() }).parse(JSON.parse(created));
     await runShell('pveum acl modify /vms -user template-hub@pve -role PVEAuditor', send);
     await terminal.respond('API token:', wrongSecret + enter);
+    expect(await terminal.waitFor('The connection check failed')).not.toContain('PVE_TOKEN');
     await terminal.respond('The connection check failed', enter);
     await terminal.respond('API token:', secret + enter);
     const diagnosis = await terminal.waitFor('Some checks failed');

@@ -320,8 +320,16 @@ async function runChecks(
       : check,
   );
   const findings = checks.filter(({ subject, severity }) => subject === 'connection' || severity !== 'OK');
-  printDiagnosis({ clusterId: cluster.id, checks: findings }, context);
+  printDiagnosis({ clusterId: cluster.id, checks: findings.map(adaptToSetup) }, context);
   return checks;
+}
+
+/** The usual advice for rejected credentials is about a saved cluster and a running server. */
+function adaptToSetup(check: CheckResult): CheckResult {
+  if (!isConnectionFailure(check) || check.code !== 'UNAUTHENTICATED') return check;
+  const message =
+    'Proxmox rejected the credentials. Check them, and that neither the token nor its user has expired.';
+  return { ...check, message };
 }
 
 function isConnectionFailure({ subject, severity }: CheckResult): boolean {
