@@ -1,5 +1,9 @@
-import { expect, test } from 'vitest';
-import { isStagingOnly, placeBuild } from '../../../../src/features/builds/plan/placement.ts';
+import { assert, expect, test } from 'vitest';
+import {
+  isStagingOnly,
+  listUnservedNodes,
+  placeBuild,
+} from '../../../../src/features/builds/plan/placement.ts';
 import { imageSourceSchema } from '../../../../src/features/families/index.ts';
 import { defaultPolicy } from '../../../../src/features/placements/index.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
@@ -120,6 +124,28 @@ test.each<[string, ObservedStorage[], string, object?]>([
   ['full nodes and a NAS', [...staging(), ...full, ...nas], 'NO_SPACE'],
 ])('a build with %s', (_title, storages, expected, settings) => {
   expect(place(storages, settings)).toBe(expected);
+});
+
+test.each([
+  ['prefers the old node, which can send to all', undefined, 'pve2', []],
+  ['names the old node if it must use an upgraded one', 'pve1', 'pve1', ['pve2']],
+])('during a rolling upgrade, a build %s', (_title, requested, chosen, tooOld) => {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', node: requested });
+  const versions = new Map(three.map((name) => [name, name === 'pve2' ? '9.2.11' : '9.3.1']));
+  const cluster = { nodes: three.map((name) => node(name)), storages: [...staging(), ...thin] };
+  const facts = { ...unknownFacts, versions };
+  const result = placeBuild({ source, policy: defaultPolicy, observation: cluster, facts });
+  assert('placement' in result);
+  expect(result.placement.node).toBe(chosen);
+  expect(result.checks).toMatchObject(
+    tooOld.map((name) => ({
+      severity: 'WARNING',
+      code: 'NODE_TOO_OLD',
+      message: expect.stringContaining(`Upgrade the target node ${name}`),
+    })),
+  );
+  // The node gets the template after its upgrade.
+  expect(listUnservedNodes(result.placement)).toEqual([]);
 });
 
 const tooFew = { code: 'TOO_FEW_CPUS', message: expect.stringMatching(/pve1 .*source\.options\.cores/) };
