@@ -6,7 +6,7 @@ import { isTrusted } from '../../domain/trust.ts';
 import { isUnchangedCopy } from '../../inventory/images.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
-import { hasBehavior } from '../../proxmox/versions.ts';
+import { hasBehavior, isTooOldToReceive } from '../../proxmox/versions.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClusterEvaluation, EvaluatedOriginal, Evaluation } from '../placements/index.ts';
 import { findRecoveryBlocker } from '../replication/index.ts';
@@ -46,7 +46,13 @@ export function suggestRecovery(
     cluster?.nodes.some(
       ({ name, state }) => name === node && (cluster.isAvailable ? state === 'ONLINE' : state !== 'OFFLINE'),
     );
-  const copy = image?.copies.find((row) => isUnchangedCopy(row) && isOnline(row.node));
+  const getVersion = (node: string | null) => cluster?.nodes.find(({ name }) => name === node)?.version;
+  const formerNode = image?.copy.sourceNode ?? null;
+  // During a rolling upgrade, Proxmox sends no guest from an upgraded node back to an old one.
+  const canReturn = ({ node }: TemplateRow) =>
+    isOnline(formerNode) && !isTooOldToReceive(getVersion(formerNode), getVersion(node));
+  const usable = image?.copies.filter((row) => isUnchangedCopy(row) && isOnline(row.node));
+  const copy = usable?.find(canReturn) ?? usable?.[0];
   if (!cluster || !image || !copy || findRecoveryBlocker(image, evaluation)) return undefined;
   const { name, isEstimate } = image.original;
   const formerVmid = (isEstimate ? copy.sourceVmid : null) ?? image.original.vmid;
@@ -55,14 +61,14 @@ export function suggestRecovery(
   const isReused = holder !== undefined && !occupant;
   const vmid = isReused ? suggestVmid(formerVmid, cluster) : formerVmid;
 
-  const node = isOnline(copy.sourceNode) ? copy.sourceNode : copy.node;
+  const node = canReturn(copy) ? formerNode : copy.node;
   // The original may have been deleted because it was broken, so no remedy chooses among several images.
   const needsChoice = !isChosen && images.some((other) => other !== image && other.original.name === name);
   const recovery = mutationStep('recoverTemplate', {
     clusterId: cluster.id,
     name,
     ...(!needsChoice && { from: copy.vmid }),
-    ...(node !== null && node !== copy.sourceNode && { node }),
+    ...(node !== null && node !== formerNode && { node }),
     ...(isReused && { vmid }),
   });
   const effect = needsChoice

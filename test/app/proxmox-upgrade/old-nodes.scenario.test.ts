@@ -109,3 +109,29 @@ test('a class with a registered base on shared storage skips an old node', async
   });
   expect(await lab.hub('class', 'deploy', 'Net')).toMatchObject({ code: 0 });
 });
+
+test.for([
+  { upgraded: ['pve1', 'pve2'], flags: ['--node', 'pve1'], node: 'pve1' },
+  { upgraded: ['pve1'], flags: [], node: 'pve3' },
+])(
+  'with $upgraded upgraded, status recovers a damaged original of pve3 on $node',
+  async ({ upgraded, flags, node }) => {
+    const lab = await openCurrent('three-nodes', { change: older });
+    await lab.run();
+    await lab.apply({ do: 'upgrade', version: '9.3.1', nodes: upgraded });
+    await lab.apply({ do: 'remove-volume', storage: 'local-lvm', node: 'pve3', name: 'base-9000-disk-0' });
+    await lab.hub('scan');
+    const { stdout } = await lab.hub('status');
+    expect(stdout).toContain('qm destroy 9000');
+    const command = /template-hub (template recover .*)/.exec(stdout)?.[1]?.split(' ') ?? [];
+
+    await lab.admin('DELETE', '/nodes/pve3/qemu/9000', {});
+    await lab.hub('scan');
+    const { code, stderr } = await lab.hub(...command, '--yes');
+    expect(lab.guests()).toContainEqual(expect.objectContaining({ vmid: 9000, node, template: true }));
+    expect(command.slice(7)).toEqual(flags);
+    // An old node that has lost the original gets no replica until its upgrade, and the command says so.
+    const isLacking = node !== 'pve3';
+    expect([code, stderr.includes('Node pve3 cannot clone')]).toEqual([Number(isLacking), isLacking]);
+  },
+);
