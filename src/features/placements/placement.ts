@@ -30,7 +30,7 @@ import {
 import { waitsForTask, type Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { isEdited, isUpToDate } from './replica-classes.ts';
+import { isEdited, isUpToDate, needsNewCopy, permitsReplacement } from './replica-classes.ts';
 import { describeModifiedCopy, outdatedKept, type Requirement } from './requirements.ts';
 import { describeFailure, formatTime, type FailedAttempt } from './retries.ts';
 import type { SnapshotNode, SnapshotTemplate } from './snapshot.ts';
@@ -117,6 +117,7 @@ type PlacementGuest = Pick<
   SnapshotTemplate,
   'id' | 'vmid' | 'state' | 'integrity' | 'integrityDetail' | 'isReplica'
 > &
+  Partial<Pick<SnapshotTemplate, 'integrityCode'>> &
   TemplateLocation;
 
 /** The input of `computePlacement`. */
@@ -273,7 +274,8 @@ function findCopyBlocker(
   if (unusable && isEdited(unusable)) return describeModifiedCopy(unusable);
   // No run repeats a request in ON_DEMAND mode, so even a task's lock must be reported.
   if (blocker && (requirement.exclusion || !waitsForTask(blocker))) return blocker;
-  return unusable?.state === 'OUTDATED' && outdated === 'keep' ? outdatedKept : undefined;
+  const isKept = unusable && needsNewCopy(unusable) && !permitsReplacement(unusable, outdated);
+  return isKept ? outdatedKept : undefined;
 }
 
 function readStepError({ step, failure }: PlacementFacts): Reason | undefined {
@@ -356,7 +358,10 @@ export function needsUpdate({ unusable }: MissingReplica): boolean {
 
 /** Returns whether the policy lets an automatic run create or update a missing replica. */
 export function isWanted(missingReplica: MissingReplica, exclusion: Requirement['exclusion']): boolean {
-  return exclusion === undefined || (needsUpdate(missingReplica) && permitsUpdate(exclusion));
+  if (exclusion === undefined) return true;
+  const { unusable } = missingReplica;
+  if (unusable && needsNewCopy(unusable)) return false;
+  return needsUpdate(missingReplica) && permitsUpdate(exclusion);
 }
 
 /** Returns whether a replica is wanted, and is missing or outdated only because no run has started to work on it. */

@@ -67,6 +67,16 @@ export function isEdited({ state, integrity }: Replica): boolean {
   return state === 'PRESENT' && integrity === 'MODIFIED';
 }
 
+/** Returns whether an update in place cannot make a replica current, because its disks or its firewall differ, for example. */
+export function needsNewCopy({ state, integrityCode }: Replica): boolean {
+  return state === 'OUTDATED' || integrityCode === 'NEEDS_NEW_COPY';
+}
+
+/** Returns whether the policy lets a new copy replace a replica. One that is damaged or exposed is never kept. */
+export function permitsReplacement(replica: Replica, outdated: ReplicationPolicy['outdated']): boolean {
+  return outdated === 'replace' || replica.integrity === 'DISK_MISSING' || isExposed(replica);
+}
+
 /** Returns whether a replica has its original's disks and settings. */
 export function isUpToDate({ state, integrity }: Replica): boolean {
   return state === 'PRESENT' && !differentFromOriginal.has(integrity);

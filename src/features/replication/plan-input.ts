@@ -1,6 +1,6 @@
+/** Reads what a plan needs from the database. */
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-/** Reads what a plan needs from the database. */
 import { readReconcileInput } from '../../inventory/record/recorder.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import { readClusterState } from '../placements/index.ts';

@@ -260,10 +260,29 @@ test.each<[string, Records, string, boolean]>([
   ['a task, without automatic runs', { blocker: lockedByTask }, 'MISSING', false],
   ['a task, after a failure', { blocker: lockedByTask, step: failed, findDue }, 'FAILED', false],
   ['a task, on demand', { blocker: lockedByTask, exclusion: onDemand, findDue }, 'BLOCKED', false],
-  // Earlier releases stored every lock like this.
   ['no task', { blocker: locked, findDue }, 'BLOCKED', false],
 ])('a copy whose original is locked by %s', (_name, records, status, isImminent) => {
   expect(place(online, records)).toMatchObject({ status, isImminent });
+});
+
+const drifted = { ...replica, integrity: 'OUTDATED' } as const;
+const withOldFirewall = { ...drifted, integrityCode: 'NEEDS_NEW_COPY' } as const;
+const damaged = { ...outdated, integrity: 'DISK_MISSING' } as const;
+
+test.each<[string, Records, string]>([
+  ['an update, although outdated replicas are kept', { guest: drifted, outdated: 'keep' }, 'PLANNED'],
+  ['an update on shared storage', { guest: drifted, exclusion: shared }, 'PLANNED'],
+  ['a new copy', { guest: withOldFirewall }, 'PLANNED'],
+  [
+    'a new copy, if outdated replicas are kept',
+    { guest: withOldFirewall, outdated: 'keep' },
+    'OUTDATED_KEPT',
+  ],
+  ['a new copy on shared storage', { guest: withOldFirewall, exclusion: shared }, 'SHARED_STORAGE'],
+  ['a new copy on demand', { guest: withOldFirewall, exclusion: onDemand }, 'ON_DEMAND'],
+  ['a disk, although outdated replicas are kept', { guest: damaged, outdated: 'keep' }, 'PLANNED'],
+])('work is promised only if a plan would do it, for a replica that needs %s', (_name, records, code) => {
+  expect(place(online, { ...records, findDue }).reasonCode).toBe(code);
 });
 
 function place(node: SnapshotNode, { guest, exclusion, ...others }: Records) {

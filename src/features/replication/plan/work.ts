@@ -2,12 +2,12 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { findBlocker } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
-import { isExposed } from '../../../inventory/exposure.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   describeNeed,
   isInScope,
   outdatedKept,
+  permitsReplacement,
   permitsUpdate,
   type NodePlacement,
 } from '../../placements/index.ts';
@@ -66,8 +66,8 @@ function findRepair(
     permitsUpdate(reason) &&
     isInScope(context.request, { vmid: source.vmid, node });
   const update = mayUpdate ? planReplicaUpdate(outdated, source, context) : undefined;
-  const mustGo = outdated.integrity === 'DISK_MISSING' || isExposed(outdated);
-  if (!reason && (source.policy.outdated === 'replace' || mustGo)) return { placement, candidate, update };
+  if (!reason && permitsReplacement(outdated, source.policy.outdated))
+    return { placement, candidate, update };
   if (update) return { placement, update };
   return { placement: { ...placement, reason: reason ?? outdatedKept } };
 }
