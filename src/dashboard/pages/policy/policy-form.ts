@@ -1,4 +1,5 @@
 import { defaultVmidRange } from '../../../domain/defaults.ts';
+import { replaceKeys } from '../../actions/field-errors.ts';
 import type { FieldTexts } from '../../actions/fields.tsx';
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
 import { planFields } from '../../components/plan-lines.tsx';
@@ -309,6 +310,14 @@ export const policyFieldTexts: FieldTexts<PolicyForm> = {
   outdated: ['Outdated replicas'],
   orphans: ['Replicas of deleted originals'],
 };
+
+const nameLists = ['templates.include.names', 'nodes.include.names', 'nodes.exclude'] as const;
+
+/** Puts the form's labels into a warning about the policy, for a place outside the form. */
+export function wordPolicyWarning(warning: string): string {
+  const fields = nameLists.map((name) => ({ name, label: policyFieldTexts[name][0] }));
+  return replaceKeys(warning, fields);
+}
 
 export const outdatedLabels = {
   REPLACE: 'Replace (create the new replica first)',

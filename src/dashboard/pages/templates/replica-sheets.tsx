@@ -8,6 +8,7 @@ import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
+import { wordPolicyWarning } from '../policy/policy-form.ts';
 import { TemplateSheet } from './template-sheet.tsx';
 
 const replicateDocument = graphql(mutation('replicate', 'plans { digest ...Plan }'), [planFields]);
@@ -50,7 +51,9 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
         return mutate(replicateDocument, { ...input, expectedDigest });
       }),
     );
-    return { ...combineOutcomes(...results), plan: results.flatMap(({ plans }) => plans ?? []) };
+    const outcome = combineOutcomes(...results);
+    const warnings = outcome.warnings?.map(wordPolicyWarning);
+    return { ...outcome, warnings, plan: results.flatMap(({ plans }) => plans ?? []) };
   };
   return (
     <ActionSheet
