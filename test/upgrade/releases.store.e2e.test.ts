@@ -14,15 +14,18 @@ test.each(resumableReleases.filter((release) => !middleReleases.includes(release
 );
 
 test.each([
-  ['0.10.0', []],
+  // 0.14.0 has reported this warning itself.
+  ['0.14.0', [], ['lab/bridge-vmbr1/BRIDGE_MISSING']],
+  ['0.10.0', [], []],
   // 0.10.0 has only migrated this database. Its own first run would also turn the old suffix into a prefix.
-  ['0.10.0-from-0.3.0', [['debian-20261229.3-revoked-90014', 'revoked-90014-debian-20261229.3']]],
-])('upgrading %s causes no copy, rename or warning of its own', async (release, pendingRenames) => {
+  ['0.10.0-from-0.3.0', [['debian-20261229.3-revoked-90014', 'revoked-90014-debian-20261229.3']], []],
+])('upgrading %s causes no copy, rename or warning of its own', async (release, pendingRenames, known) => {
   const { site } = await upgrade(release);
   // The interrupted run still has to distribute the fourth image, which takes over the alias debian-latest.
   const listOlder = () => listGuests(site).filter(({ image }) => image !== 'image-4');
   const before = listOlder();
-  expect((await site.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
+  const warnings = (await site.listProblems()).filter(({ severity }) => severity !== 'INFO');
+  expect(warnings.map(({ key }) => key)).toEqual(known);
 
   await site.drive(site.hub.start());
   await site.settle();
