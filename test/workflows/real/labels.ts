@@ -64,7 +64,7 @@ function createDiskLabels(client: ProxmoxClient, disks: DiskLabels): Labels {
  * Gives each label a memory size of its own, which is a setting that VMs and containers both have. The role of the
  * server under test lacks `VM.Config.Memory`, so a replica gets that size only by being cloned.
  */
-function createSettingLabels(client: ProxmoxClient): Labels {
+export function createSettingLabels(client: ProxmoxClient): Labels {
   const labels: string[] = [];
   return {
     writeLabel: (guest, label) => {
@@ -72,7 +72,9 @@ function createSettingLabels(client: ProxmoxClient): Labels {
       return updateGuestConfig(client, guest, { set: { memory } });
     },
     readLabel: async (guest) => {
-      const { memory = 0 } = await getGuestConfig(client, guest);
+      const { memory = 0, lock } = await getGuestConfig(client, guest);
+      // Just before Proxmox deletes a configuration, it replaces all settings with this lock.
+      if (lock === 'destroyed') throw new Error(`Guest ${guest.vmid} is being deleted`);
       return labels[memory - firstLabelMemory] ?? '';
     },
   };
