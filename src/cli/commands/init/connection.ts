@@ -326,7 +326,7 @@ async function runChecks(
 
 /** The usual advice for rejected credentials is about a saved cluster and a running server. */
 function adaptToSetup(check: CheckResult): CheckResult {
-  if (!isConnectionFailure(check) || check.code !== 'UNAUTHENTICATED') return check;
+  if (check.severity !== 'ERROR' || check.code !== 'UNAUTHENTICATED') return check;
   const message =
     'Proxmox rejected the credentials. Check them, and that neither the token nor its user has expired.';
   return { ...check, message };

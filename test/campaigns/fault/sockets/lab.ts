@@ -10,7 +10,7 @@ import { createRandom } from '../../../features/replication/support/random.ts';
 import { buildWorld, clusterId, password, user } from '../../../features/replication/support/small-world.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
 import { startTcpProxy } from '../../../support/tcp-proxy.ts';
-import { ServerProcess } from '../../../workflows/real/server-process.ts';
+import { buildConfinedCommand, ServerProcess } from '../../../workflows/real/server-process.ts';
 
 /** The server keeps its default intervals and timeouts, but its clock and the simulator's run this much faster. */
 const speed = 25;
@@ -48,7 +48,9 @@ export async function openSocketLab(seed: number, closers: (() => unknown)[]) {
   };
   writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify([cluster]), { mode: 0o600 });
   const preload = new URL(`preload-clock.ts?speed=${speed}&origin=${origin}`, import.meta.url);
-  const server = new ServerProcess(temp.folder, allVmids, { NODE_OPTIONS: `--import ${preload.href}` });
+  const server = new ServerProcess(temp.folder, buildConfinedCommand(allVmids), {
+    NODE_OPTIONS: `--import ${preload.href}`,
+  });
   closers.push(() => server.stop('SIGTERM'));
   await server.start();
 
