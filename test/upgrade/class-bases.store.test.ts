@@ -15,7 +15,8 @@ test.each(resumableReleases)(
     onTestFinished(() => store.close());
     const { prisma } = store;
 
-    const student = { image: { kind: 'ORIGINAL', isInferred: true } };
+    const isImageStored = release.localeCompare('0.15.0', 'en', { numeric: true }) >= 0;
+    const student = { image: { kind: 'ORIGINAL', ...(!isImageStored && { isInferred: true }) } };
     expect(listStudents(await readMachines(prisma, 1))).toMatchObject([student, student]);
     expect((await readImageSummaries(prisma, [1])).get(1)).toMatchObject({
       others: new Map(),
