@@ -2,12 +2,19 @@
 import { existsSync } from 'node:fs';
 import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import { ConfigError } from '../../../config/errors.ts';
+import { listEndpoints } from '../../../lib/endpoint.ts';
+import { fetchServerCertificates } from '../../../proxmox/http/tls.ts';
 import { toSingleLine } from '../../../telemetry/printable.ts';
 import { ask, canPrompt } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { writeBlocks } from '../../output/writer.ts';
-import { loadSettings, overrideEnvironment, type SettingOptions } from '../../settings.ts';
-import { pin } from './pin.ts';
+import {
+  loadSettings,
+  overrideEnvironment,
+  selectConfiguredClusters,
+  type SettingOptions,
+} from '../../settings.ts';
+import { listFingerprints, pin } from './pin.ts';
 
 /** Lists the IDs of the clusters whose certificate is not checked. */
 export function listUnverifiedClusters(options: SettingOptions, context: CliContext): string[] {
@@ -23,21 +30,25 @@ export function listUnverifiedClusters(options: SettingOptions, context: CliCont
 }
 
 /**
- * Asks whether to pin a cluster's certificate, and pins it. Does nothing if prompting is impossible, or if there is no
- * clusters file in which to save the pin.
+ * Shows a cluster's fingerprints, asks whether to pin them, and pins them. Does nothing if prompting is impossible, or
+ * if there is no clusters file in which to save the pin.
  *
- * @throws {CommandFailed} `UNREACHABLE` if the answer is yes, and the certificate cannot be fetched.
+ * @throws {CommandFailed} If the answer is yes: `UNREACHABLE` if the certificate cannot be fetched, and
+ * `FINGERPRINT_MISMATCH` if it is not the one that was shown.
  */
 export async function offerPin(id: string, options: SettingOptions, context: CliContext): Promise<void> {
   const { file } = chooseClustersFile(overrideEnvironment(context.environment, options), context.folder);
   if (!canPrompt(options, context) || !existsSync(file)) return;
+  const endpoints = selectConfiguredClusters(loadSettings(context, options), id).flatMap(listEndpoints);
+  const { certificates } = await fetchServerCertificates(endpoints, { signal: context.signal });
   const terminal = { ...context, stdout: context.stderr };
   writeBlocks(terminal, [
     '',
     `Cluster ${toSingleLine(id)} has "verify_ssl: false", so whoever answers at its`,
     'address gets its credentials. A pin accepts only its present certificate.',
+    'Compare each fingerprint with "pvenode cert info" on its node.',
+    ...certificates.flatMap(({ endpoint, sha256 }) => [endpoint, sha256]),
   ]);
   if (/^no?$/i.test(await ask('Pin that certificate? [Y/n]', options, context))) return;
-  await pin(id, options, context);
-  writeBlocks(terminal, ['To check a fingerprint, run "pvenode cert info" on its node.']);
+  await pin(id, { ...options, expect: listFingerprints(certificates).join(',') }, context);
 }

@@ -6,7 +6,7 @@ import { startSimulator } from '../../../../src/simulator/simulator.ts';
 import { readWorld } from '../../../../src/simulator/world/schema.ts';
 import { mixedWorldFile } from '../../../support/mixed-world.ts';
 import { createTempFolder, findSample, runHubInProcess } from '../../support.ts';
-import { confirmInProcess } from '../../terminal.ts';
+import { confirmInProcess, startDialogInProcess } from '../../terminal.ts';
 
 const importCommand = ['import', findSample('lab_portal')];
 const migrateCommand = ['migrate', '--scan-only'];
@@ -52,6 +52,15 @@ describe.each([[importCommand], [migrateCommand]])('for a cluster with verify_ss
   it.each(['', 'y'])('pins the certificate after the answer %j', async (answer) => {
     await confirmInProcess(command, answer, temp);
     expect(readEntry()).toMatchObject({ fingerprint });
+  });
+
+  it('shows the fingerprint before it asks', async () => {
+    const dialog = startDialogInProcess(command, temp);
+    const shown = await dialog.waitFor('[Y/n]');
+    expect(shown.replaceAll(/\s/g, '')).toContain(fingerprint);
+    expect(requests).toBe(0);
+    await dialog.respond('[Y/n]', 'n\n');
+    await dialog.exitCode;
   });
 
   it('keeps the explicit setting after the answer "n"', async () => {
