@@ -31,6 +31,14 @@ export async function hasStaleLock(
   return (await findGuestConfig(client, address, signal))?.lock === lock;
 }
 
+/**
+ * Returns whether only the stub of a deleted guest is left. It has no disks and no marker, and keeps the VMID taken
+ * until Proxmox has removed the guest's permissions (`destroy_vm` in qemu-server and pve-container).
+ */
+export function isDeletionStub(inspection: GuestInspection): boolean {
+  return inspection.state === 'present' && inspection.config.lock === 'destroyed';
+}
+
 /** Inspects a VMID like `inspectVmid`, but first waits for a running backup to release the guest. */
 export async function inspectAfterBackup(
   context: StepContext,

@@ -12,7 +12,7 @@ import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
 import { getOwnGuestLookup, getSourceLookup } from './expected-address.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
-import { hasStaleLock } from './locks.ts';
+import { hasStaleLock, isDeletionStub } from './locks.ts';
 import { readClassKey } from './marked-class.ts';
 import { isPlannedGuest } from './planned-guest.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
@@ -314,16 +314,17 @@ export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 
 }
 
 /**
- * Builds the failure for a stale lock, including the commands that resolve it. A clone placeholder must also
- * be destroyed manually, because it has no marker and does not reference its partially written volumes.
+ * Builds the failure for a stale lock, including the commands that resolve it. A clone placeholder and the stub of a
+ * deleted guest must also be destroyed manually, because they have no marker. A placeholder does not reference its
+ * partially written volumes either.
  */
-function toStaleLockFailure(
+export function toStaleLockFailure(
   guest: PresentGuest,
   {
-    volumes,
+    volumes = [],
     taskFailure,
     source,
-  }: { volumes: readonly UnreferencedVolume[]; taskFailure?: string; source?: PresentGuest },
+  }: { volumes?: readonly UnreferencedVolume[]; taskFailure?: string; source?: PresentGuest },
 ): StepFailure {
   const { address, config } = guest;
   const { vmid, node, kind } = address;
@@ -335,7 +336,7 @@ function toStaleLockFailure(
   const command = [
     formatUnlockCommand(address, config.lock),
     ...(source ? [formatUnlockCommand(source.address, source.config.lock)] : []),
-    ...(isClonePlaceholder(guest) ? removal : []),
+    ...(isClonePlaceholder(guest) || isDeletionStub(guest) ? removal : []),
   ].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +

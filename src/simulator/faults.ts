@@ -70,6 +70,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     node: z.string().optional(),
     storage: z.string().optional(),
   }),
+  /** Makes a deleted guest keep the lock `destroyed` for `ms`, as if its task were waiting to remove its permissions. */
+  z.object({ kind: z.literal('slow-deletion'), ms: z.int(), vmid: z.int().optional(), times }),
   /** Makes matching tasks fail with `message`, before (`start`), while (`midway`) or after (`end`) doing their work. */
   z.object({
     kind: z.literal('task-fails'),

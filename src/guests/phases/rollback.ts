@@ -6,6 +6,7 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { isDeletionStub } from '../locks.ts';
 import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
 import { beginDeletion } from '../removal/deletion.ts';
 import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
@@ -42,7 +43,8 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     const advice = { ...state.advice, [`kept ${step.vmid}`]: manualStart.message };
     return finishRollback(context, step, { ...state, advice });
   }
-  if (ownership === 'LOCKED' || (ownership === 'STUB' && (await hasCloneStarted(context, step)))) {
+  const isLocked = ownership === 'LOCKED' || isDeletionStub(inspection);
+  if (isLocked || (ownership === 'STUB' && (await hasCloneStarted(context, step)))) {
     await awaitLockRelease(context, step);
     return step;
   }

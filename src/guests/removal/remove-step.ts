@@ -15,12 +15,12 @@ import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
 import { getOwnGuestLookup } from '../expected-address.ts';
 import { describeHidden, inspectProvenVmid, type PresentGuest } from '../inspection.ts';
-import { describeBeingCloned, hasStaleLock, isBeingCloned } from '../locks.ts';
+import { describeBeingCloned, hasStaleLock, isBeingCloned, isDeletionStub } from '../locks.ts';
 import { readMarkedClass } from '../marked-class.ts';
-import { checkRepurposed, hasFingerprint } from '../ownership.ts';
+import { checkRepurposed, hasFingerprint, toStaleLockFailure } from '../ownership.ts';
 import { type ResultWriter, completeStep, recordDeletedTemplate } from '../phases/register.ts';
 import { requireVmid, type LeftoverVolume } from '../step-state.ts';
-import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
+import { awaitTask, describeTaskFailure, failWithoutEffect, isSuccess } from '../tasks.ts';
 import { findUnattachedVolumes, addLeftoverVolumes } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 import { readRemoveOptions, readRemoveState, type RetiredOriginal } from './remove-state.ts';
@@ -116,6 +116,11 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
     return finish(context, await recordLeftoverVolumes(context, step, undeleted), hooks);
   }
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
+  if (isDeletionStub(inspection)) {
+    if (await awaitLockRelease(context, inspection)) return step;
+    const taskFailure = result && !isSuccess(result) ? describeTaskFailure(result).message : undefined;
+    throw toStaleLockFailure(inspection, { taskFailure });
+  }
   const { stop, halfMade, original } = readRemoveOptions(step);
   if (!original && !(await matchesFingerprint(context, step, inspection)))
     await checkMarker(context, step, inspection);

@@ -38,7 +38,9 @@ export async function destroyGuest(call: StorageCall, guest: Guest, options: Des
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
     if (!options.skipLock && guest.config.get('lock') !== 'suspended') requireUnlocked(guest);
     checkDestruction(guest, options);
-    await eraseGuest(call, guest, options.unreferenced);
+    await removeVolumes(call, guest, options.unreferenced);
+    await leaveStub(call, guest);
+    removeGuest(cluster, guest);
     forgetGuest(cluster, guest.vmid);
     if (options.purge) logPurge(worker, guest);
     cluster.counts.deletions += 1;
@@ -49,12 +51,31 @@ export async function destroyGuest(call: StorageCall, guest: Guest, options: Des
  * Removes the volumes and configuration, but not ACL entries or pool membership. The caller must hold the
  * guest's file lock.
  */
-export async function eraseGuest(call: StorageCall, guest: Guest, unreferenced = false): Promise<void> {
+export async function eraseGuest(call: StorageCall, guest: Guest): Promise<void> {
+  await removeVolumes(call, guest, false);
+  removeGuest(call.cluster, guest);
+}
+
+/**
+ * Replaces the configuration with `lock: destroyed`, which keeps the VMID taken while Proxmox removes the guest's
+ * permissions and firewall (`destroy_vm` in qemu-server and pve-container). It stays if the task ends meanwhile.
+ */
+async function leaveStub({ cluster, worker }: StorageCall, guest: Guest): Promise<void> {
+  cluster.guests.change(guest, ({ pending, snapshots }) => {
+    pending.clear();
+    snapshots.clear();
+  });
+  cluster.guests.replaceConfig(guest, new Map([['lock', 'destroyed']]));
+  const delay = cluster.faults.trigger('slow-deletion', ({ vmid = guest.vmid }) => vmid === guest.vmid);
+  if (delay) await worker.sleep(delay.ms);
+}
+
+/** Removes the volumes, and then throws if the node cannot write the configuration. */
+async function removeVolumes(call: StorageCall, guest: Guest, unreferenced: boolean): Promise<void> {
   recordVmid(call.cluster, guest);
   await (guest.type === 'qemu' ? removeVmVolumes(call, guest) : removeContainerVolumes(call, guest));
   if (unreferenced) await removeUnreferenced(call, guest);
   call.cluster.requireWritable(call.node, describeConfigPath(guest.type, call.node, guest.vmid));
-  removeGuest(call.cluster, guest);
 }
 
 function logPurge(worker: StorageCall['worker'], { type, vmid, ha }: Guest): void {
