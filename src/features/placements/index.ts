@@ -208,7 +208,7 @@ export { applyScan, createBlankState, type ClusterState } from './scanned-snapsh
 export { coversCluster, isInScope, listNamedVmids, type PlacementKey, type PlacementScope } from './scope.ts';
 export type { ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
-export { isUpToDate, permitsReplacement } from './replica-classes.ts';
+export { isUpToDate, needsNewCopy, permitsReplacement } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';
 export { isAvailable } from './current-original.ts';
 export { findDisplacingVmids, type RecordedNamesake, type SharedName } from './shared-names.ts';

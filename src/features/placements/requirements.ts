@@ -275,8 +275,8 @@ const derivableCodes: ReadonlySet<ProblemCode> = new Set([
 ]);
 
 /**
- * Returns whether `evaluateCluster` can derive a reason from the database alone. The planner must not store such a
- * reason as a blocker.
+ * Returns whether `evaluateCluster` can derive a reason from the database alone. The planner stores such a
+ * reason as a blocker only for a replica that `isBeyondUpdate`.
  */
 export function isDerivable({ code }: Pick<Reason, 'code'>): boolean {
   return derivableCodes.has(code);

@@ -11,6 +11,7 @@ import {
   findVersionExclusion,
   formatAttemptInputs,
   needsRepair,
+  outdatedKept,
   permitsUpdate,
   type ClusterEvaluation,
   type NodePlacement,
@@ -71,7 +72,8 @@ function findNodeRepairExclusion(
   placements: readonly NodePlacement[],
   node: string | null,
 ): Reason | undefined {
-  const exclusion = placements.find((placement) => placement.node === node)?.exclusion;
+  const { exclusion, missingReplica } = placements.find((placement) => placement.node === node) ?? {};
+  if (missingReplica?.reasonCode === outdatedKept.code) return outdatedKept;
   return permitsUpdate(exclusion) ? undefined : exclusion;
 }
 

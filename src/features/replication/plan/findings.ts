@@ -27,7 +27,7 @@ export function listWarningsToStore(warnings: readonly Reason[]): Reason[] {
 /** Lists the blocked copies of a plan, and the warnings about its planned copies. */
 export function listPlanBlockers({ placements, passedOver }: Plan): FoundBlocker[] {
   const own = placements.flatMap(
-    ({ sourceVmid: vmid, node, status, reason, warnings = [] }): FoundBlocker[] => {
+    ({ sourceVmid: vmid, node, status, reason, isBeyondUpdate, warnings = [] }): FoundBlocker[] => {
       if (reason === undefined)
         return listWarningsToStore(warnings).map((warning) => ({
           ...warning,
@@ -36,7 +36,8 @@ export function listPlanBlockers({ placements, passedOver }: Plan): FoundBlocker
           vmid,
           node,
         }));
-      if (status === 'EXCLUDED' || reason.code === 'NOT_REQUESTED' || isDerivable(reason)) return [];
+      if (status === 'EXCLUDED' || reason.code === 'NOT_REQUESTED') return [];
+      if (isDerivable(reason) && !isBeyondUpdate) return [];
       const kind = reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED';
       return [{ ...reason, subject: 'replicas', kind, vmid, node }];
     },

@@ -54,6 +54,8 @@ export interface PlannedPlacement extends Need {
   method?: CopyMethod | 'UPDATE';
   /** Whether a failed copy or update may be retried at once, because a possible cause of the failure has changed. */
   canRetryEarly?: boolean;
+  /** Whether a kept replica has settings that no update can change. The database alone does not show that. */
+  isBeyondUpdate?: boolean;
   /** Problems that do not prevent the planned copy. */
   warnings?: Reason[];
 }

@@ -6,6 +6,7 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   describeNeed,
   isInScope,
+  needsNewCopy,
   outdatedKept,
   permitsReplacement,
   permitsUpdate,
@@ -69,7 +70,9 @@ function findRepair(
   if (!reason && permitsReplacement(outdated, source.policy.outdated))
     return { placement, candidate, update };
   if (update) return { placement, update };
-  return { placement: { ...placement, reason: reason ?? outdatedKept } };
+  if (reason) return { placement: { ...placement, reason } };
+  const isBeyondUpdate = mayUpdate && !needsNewCopy(outdated);
+  return { placement: { ...placement, reason: outdatedKept, ...(isBeyondUpdate && { isBeyondUpdate }) } };
 }
 
 export function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {
