@@ -310,7 +310,13 @@ async function findLockedSource(
  */
 export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 'vmid'>, lock = ''): string {
   const tool = kind === 'qemu' ? 'qm' : 'pct';
-  return `${tool} config ${vmid} | grep -qx 'lock: ${lock.replaceAll(/[^\w-]/g, '')}' && ${tool} unlock ${vmid}`;
+  const search = `grep -qx 'lock: ${lock.replaceAll(/[^\w-]/g, '')}'`;
+  // `qm config` fails on this lock, which its schema lacks (`lock` in qemu-server's `QemuServer.pm`).
+  const check =
+    kind === 'qemu' && lock === 'destroyed'
+      ? `${search} /etc/pve/qemu-server/${vmid}.conf`
+      : `${tool} config ${vmid} | ${search}`;
+  return `${check} && ${tool} unlock ${vmid}`;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Before Proxmox frees a VMID, it replaces the guest's configuration with `lock: destroyed`. */
 import { expect, onTestFinished, test } from 'vitest';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
+import { followAdvice } from '../../campaigns/fault/support/administrator.ts';
 import { buildWorld, clusterId } from '../../features/replication/support/small-world.ts';
 import { createTestEnvironment, type TestEnvironment } from '../../support/environment/environment.ts';
 import { sameVmid } from '../../workflows/renewing.ts';
@@ -13,7 +14,6 @@ const slow: FaultInput = { kind: 'slow-deletion', ms: 30_000 };
 const lostResponse: FaultInput = { kind: 'cut-connection', when: 'after', method: 'DELETE', times: 1 };
 const killed: FaultInput = { kind: 'worker-killed', type: 'qmdestroy', afterMs: 20_000 };
 const failedMigration: FaultInput = { kind: 'migration-breaks', when: 'early' };
-const command = `qm config ${vmid} | grep -qx 'lock: destroyed' && qm unlock ${vmid} && qm destroy ${vmid}`;
 
 async function open(): Promise<TestEnvironment> {
   const lab = await createTestEnvironment({ world: buildWorld({ nodes: 2, shared: 0 }) });
@@ -40,30 +40,43 @@ async function removeReplica(faults: readonly FaultInput[]) {
   );
   await enable(lab, faults);
   await lab.drive(jobs.start().then(() => jobs.finished(removal?.run?.id ?? 0)));
-  return readOutcome(lab, 'REMOVE');
+  return lab;
+}
+
+/** Expects a failed step, whose printed command removes the stub. */
+async function expectRemedy(lab: TestEnvironment, kind: 'REMOVE' | 'REPLICA'): Promise<void> {
+  const { store, simulator } = lab;
+  expect(await readOutcome(lab, kind)).toMatchObject({
+    step: { errorCode: 'STALE_LOCK' },
+    guest: { lock: 'destroyed' },
+  });
+  await followAdvice({
+    store,
+    cluster: clusterId,
+    state: () => simulator.state(),
+    control: (step) => simulator.control(step),
+  });
+  expect((await readOutcome(lab, kind)).guest).toBeUndefined();
 }
 
 test.each<[string, FaultInput[]]>([
   ['its task is known', [slow]],
   ['the response was lost', [slow, lostResponse]],
 ])('a removal waits until the VMID is free if %s', async (_, faults) => {
-  const { step, guest } = await removeReplica(faults);
+  const { step, guest } = await readOutcome(await removeReplica(faults), 'REMOVE');
   expect(step).toMatchObject({ phase: 'DONE' });
   expect(guest).toBeUndefined();
 });
 
 test('a removal whose task dies gives the command that frees the VMID', async () => {
-  const { step, guest } = await removeReplica([slow, killed]);
-  expect(step).toMatchObject({ errorCode: 'STALE_LOCK', errorMessage: expect.stringContaining(command) });
-  expect(guest).toMatchObject({ config: { lock: 'destroyed' } });
+  await expectRemedy(await removeReplica([slow, killed]), 'REMOVE');
 });
 
 test('so does the rollback of a copy', async () => {
   const lab = await open();
   await enable(lab, [failedMigration, slow, killed]);
   await lab.settle(lab.boot());
-  const { step } = await readOutcome(lab, 'REPLICA');
-  expect(step).toMatchObject({ errorCode: 'STALE_LOCK', errorMessage: expect.stringContaining(command) });
+  await expectRemedy(lab, 'REPLICA');
 });
 
 const openSlowLab: OpenLab = async (settings) => {

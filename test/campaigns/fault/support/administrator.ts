@@ -62,7 +62,12 @@ export async function runCommand(
       if (findGuest(administration, Number(part.split(' ')[4]))) return;
     } else if (verb === 'config') {
       const lock = findGuest(administration, Number(target))?.lock;
+      // `qm config` fails on the stub of a deleted VM.
+      if (tool === 'qm' && lock === 'destroyed') return;
       if (!part.endsWith(` | grep -qx 'lock: ${lock}'`)) return;
+    } else if (tool === 'grep') {
+      const [, lock, vmid] = /^grep -qx 'lock: (\w+)' \/etc\/pve\/qemu-server\/(\d+)\.conf$/.exec(part) ?? [];
+      if (lock === undefined || findGuest(administration, Number(vmid))?.lock !== lock) return;
     } else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });
     else if (verb === 'destroy') {
       if (part.includes('--destroy-unreferenced-disks 1'))
