@@ -54,7 +54,7 @@ describe.each(pathSettings)('the file loader for the %s setting', (_name, name) 
     writeFileSync(join(folder, 'named'), '');
     truncateSync(join(folder, 'named'), 5_000_000_000);
     expect(loadErrors(name())).toMatch(
-      /(named|ca_file: the file) is 5000 MB, which exceeds the \d+ MB limit/,
+      /(named|ca_file): the file is 5000 MB, which exceeds the \d+ MB limit/,
     );
   });
 });
