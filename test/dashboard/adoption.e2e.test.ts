@@ -84,11 +84,21 @@ test('the replicas of a deleted original stay in the matrix until the problem re
       .store.prisma.template.findMany({ where: { state: 'ORPHANED' } }))
       await dashboard.simulator.control({ do: 'set-guest', vmid, config: { protection } });
   };
+  const dialog = overview.getByRole('dialog');
+  await dialog.getByRole('button', { name: 'Remove the copies', disabled: false }).waitFor();
   await protect('1');
-  await overview.getByRole('dialog').getByRole('button', { name: 'Remove the copies' }).click();
-  await overview.getByRole('dialog').getByRole('alert').filter({ hasText: 'is protected' }).waitFor();
+  await dialog.getByRole('button', { name: 'Remove the copies' }).click();
+  await dialog.getByRole('alert').filter({ hasText: 'is protected' }).waitFor();
+  // The next preview keeps both replicas, so there is nothing to confirm.
+  await dialog.getByText('2 replicas would be kept').waitFor();
+  expect(await dialog.getByRole('button', { name: 'Remove the copies' }).isDisabled()).toBe(true);
+
   await protect(null);
-  await overview.getByRole('dialog').getByRole('button', { name: 'Remove the copies' }).click();
+  await overview.keyboard.press('Escape');
+  await dialog.waitFor({ state: 'hidden' });
+  await overview.getByRole('button', { name: 'Remove the copies' }).click();
+  await dialog.getByText('2 replicas would be removed').waitFor();
+  await dialog.getByRole('button', { name: 'Remove the copies' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });
 

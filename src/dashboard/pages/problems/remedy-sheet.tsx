@@ -6,6 +6,7 @@ import { mutation } from '../../live/graphql.ts';
 import { hasFailed } from '../../live/outcome.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { RecoverSheet } from '../templates/recover-sheet.tsx';
+import { createRemoval, describeRemoval, hasRemovals } from '../templates/replica-sheets.tsx';
 import { TemplateSheet } from '../templates/template-sheet.tsx';
 
 interface RemedySheetProps {
@@ -24,12 +25,10 @@ interface RemedySheetProps {
 interface RemedyPlan {
   readonly digest?: string | null;
   readonly moved?: { readonly channel: string; readonly toVersion: string } | null;
-  readonly remove?: readonly { readonly vmid: number }[];
 }
 
 const planFields: Readonly<Partial<Record<string, string>>> = {
   approveRemovals: 'digest',
-  removeReplicas: 'digest remove { vmid }',
   rollbackChannel: 'digest moved { channel toVersion }',
 };
 
@@ -49,6 +48,7 @@ export function RemedySheet(props: RemedySheetProps) {
     return <RecoverSheet clusterId={String(input['clusterId'])} suggestion={suggestion} onClose={onClose} />;
   }
   if (name === 'adoptTemplate' || name === 'discardTemplateEdits') return <TemplateRemedySheet {...props} />;
+  if (name === 'removeReplicas') return <RemovalRemedySheet {...props} />;
   if (name in planFields) return <PlannedRemedySheet {...props} />;
   return <FormSheet {...props} action={() => execute(name, input)} />;
 }
@@ -63,10 +63,15 @@ function TemplateRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
   );
 }
 
+function RemovalRemedySheet({ input, ...sheet }: RemedySheetProps) {
+  const vmids = [input['vmids']].flat().map(Number);
+  const submit = createRemoval({ clusterId: String(input['clusterId']), selection: { vmids } }, false);
+  return <ActionSheet {...sheet} submit={submit} hasWork={hasRemovals} describe={describeRemoval} />;
+}
+
 function PlannedRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
-  const submit = async ({ dryRun, expectedDigest }: ActionRequest, confirmed?: RemedyPlan) => {
-    const previewedVmids = confirmed?.remove?.map(({ vmid }) => vmid);
-    const payload = await execute(name, { ...input, dryRun, expectedDigest, previewedVmids });
+  const submit = async ({ dryRun, expectedDigest }: ActionRequest) => {
+    const payload = await execute(name, { ...input, dryRun, expectedDigest });
     return { ...payload, plan: hasFailed(payload) ? null : payload };
   };
   const describe = ({ moved }: RemedyPlan) =>

@@ -119,7 +119,11 @@ type RemovalPreview = ResultOf<typeof removeDocument>['payload'];
 
 const policyNotice = 'This saves a replication policy, which overrides the policy in the clusters file.';
 
-function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>, excludeSources: boolean) {
+/** Returns the `submit` function of a dialog that removes exactly the replicas of its preview. */
+export function createRemoval(
+  { clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>,
+  excludeSources: boolean,
+) {
   return async (
     { dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest,
     confirmed?: RemovalPreview,
@@ -143,7 +147,11 @@ function findNameToConfirm({ remove }: RemovalPreview, clusterId: string): strin
   return remove.length > confirmationThreshold ? clusterId : undefined;
 }
 
-function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
+export function hasRemovals({ remove }: RemovalPreview): boolean {
+  return remove.length > 0;
+}
+
+export function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
   return (
     <>
       <p>
@@ -206,7 +214,7 @@ export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps)
       success="Removal started."
       inputs={[excludeSources]}
       submit={createRemoval({ clusterId, selection }, excludeSources)}
-      hasWork={({ remove }) => remove.length > 0}
+      hasWork={hasRemovals}
       nameToConfirm={(preview) => findNameToConfirm(preview, clusterId)}
       describe={describeRemoval}
       onClose={onClose}
