@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildTemplate, buildWorld } from '../features/replication/support/small-world.ts';
+import { loseNextResponse } from './support/network.ts';
 import { openDashboard } from './support/open-dashboard.ts';
 
 test('adopting an unverified template has no default role, and a copy needs a confirmation', async () => {
@@ -98,6 +99,15 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await dialog.waitFor({ state: 'hidden' });
   await overview.getByRole('button', { name: 'Remove the copies' }).click();
   await dialog.getByText('2 replicas would be removed').waitFor();
+
+  // Repeating a request returns its run, which is empty here. Only a new request removes the replicas.
+  await protect('1');
+  await loseNextResponse(overview, 'removeReplicas');
+  await dialog.getByRole('button', { name: 'Remove the copies' }).click();
+  await dialog.getByRole('alert').filter({ hasText: 'the outcome is unknown' }).waitFor();
+  await protect(null);
+  await dialog.getByRole('button', { name: 'Remove the copies' }).click();
+  await dialog.getByRole('alert').filter({ hasText: 'No replica was removed' }).waitFor();
   await dialog.getByRole('button', { name: 'Remove the copies' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });

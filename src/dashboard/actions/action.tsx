@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   fail,
+  hadNoEffect,
   hasFailed,
   isStale,
   isUnknown,
@@ -16,8 +17,8 @@ import { useFormFields } from './form-errors.tsx';
 import { showOutcome } from './toasts.tsx';
 
 /**
- * A function that calls the server. The key stays the same until the action has succeeded, so that repeating it after
- * a lost response does not do the work twice.
+ * A function that calls the server. The key stays the same until the server has accepted the action, so that repeating it
+ * after a lost response does not do the work twice.
  */
 export type Action = (request: { readonly idempotencyKey: string }) => Promise<Outcome>;
 
@@ -55,9 +56,10 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
     const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
     const reworded = mayHaveTakenEffect.current ? toRepetitionOutcome(response) : response;
     const outcome = isConflict ? fail(conflictMessage) : reworded;
-    if (isConflict || !hasFailed(outcome)) key.current = createKey();
+    const isKeyUsed = isConflict || hadNoEffect(outcome) || !hasFailed(outcome);
+    if (isKeyUsed) key.current = createKey();
     if (isUnknown(outcome)) mayHaveTakenEffect.current = true;
-    else if (isConflict || isStale(outcome) || !hasFailed(outcome)) mayHaveTakenEffect.current = false;
+    else if (isKeyUsed || isStale(outcome)) mayHaveTakenEffect.current = false;
     // The user may have closed the form in the meantime.
     const isShownInForm = showsFailure && isMounted.current && hasFailed(outcome);
     if (!isShownInForm) showOutcome(wordOutcome(outcome, labels), success);

@@ -5,7 +5,7 @@
 import type { DocumentNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { graphql } from './graphql.ts';
-import { fail, toWarnings, type Outcome } from './outcome.ts';
+import { fail, failWithoutEffect, toWarnings, type Outcome } from './outcome.ts';
 
 /** The input fields that change what a payload means. */
 export interface RuleInput {
@@ -88,16 +88,17 @@ export const outcomeRules: Readonly<Partial<Record<string, OutcomeRule>>> = {
   ),
   removeReplicas: defineRule(
     graphql(
-      'fragment Outcome on RemoveReplicasPayload { run { databaseId } removalWarnings: warnings remove { vmid } keep { name node reason } }',
+      'fragment Outcome on RemoveReplicasPayload { run { databaseId stepsTotal } removalWarnings: warnings keep { name node reason } }',
     ),
     // A removal skips blocked replicas without failing. A preview lists them as a part of its plan.
     (payload, { dryRun, excludeSources }) => {
-      const { removalWarnings, remove, keep } = payload;
+      const { run, removalWarnings, keep } = payload;
       const kept = dryRun
         ? []
         : keep.map(({ name, node, reason }) => `${name} on ${node} is kept: ${reason}`);
-      return kept.length > 0 && remove.length === 0 && !excludeSources
-        ? fail(['No replica was removed.', ...kept].join('\n'))
+      // A repeated request returns its first run with a new plan, so only the run tells what is removed.
+      return run?.stepsTotal === 0 && !excludeSources
+        ? failWithoutEffect(['No replica was removed.', ...kept].join('\n'))
         : { ...readRun(payload), warnings: [...removalWarnings, ...kept] };
     },
   ),
