@@ -1,4 +1,6 @@
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import type {
+  IsolationLevel,
   SqlDriverAdapter,
   SqlDriverAdapterFactory,
   SqlQuery,
@@ -11,7 +13,6 @@ import type { Clock } from '../../lib/clock.ts';
 import { createLimiter } from '../../lib/concurrency.ts';
 import { retry } from '../../lib/retry.ts';
 import { unwritableSqliteCodes } from '../errors.ts';
-import { Connection } from './connection.ts';
 
 export interface SqliteAdapterOptions {
   /** Path of an existing database in WAL mode. */
@@ -38,8 +39,7 @@ const maxRetryDelayMs = 50;
  * transactions fail if another process commits between their first read and write.
  */
 const takeWriteLock = { sql: 'UPDATE leases SET fence = fence WHERE 0', args: [], argTypes: [] };
-
-const identity = { provider: 'sqlite', adapterName: 'template-hub' } as const;
+const rollBack = { sql: 'ROLLBACK', args: [], argTypes: [] };
 
 /**
  * Analyzes each table that has no statistics, or has grown or shrunk tenfold since it got them. Otherwise it writes
@@ -57,11 +57,14 @@ interface SqliteAdapterFactory extends SqlDriverAdapterFactory {
 
 /** Creates a Prisma driver adapter for SQLite that concurrent requests can share. */
 export function createSqliteAdapter(options: SqliteAdapterOptions): SqliteAdapterFactory {
+  // SQLite's own busy timeout would block the event loop.
+  const factory = new PrismaBetterSqlite3({ url: `file:${options.file}`, timeout: 0 });
   let adapter: SerializedAdapter | undefined;
   return {
-    ...identity,
+    provider: factory.provider,
+    adapterName: factory.adapterName,
     connect: async () => {
-      adapter = new SerializedAdapter(new Connection(options.file), options);
+      adapter = new SerializedAdapter(await factory.connect(), options);
       await adapter.executeScript(limitPageCache);
       return adapter;
     },
@@ -70,17 +73,18 @@ export function createSqliteAdapter(options: SqliteAdapterOptions): SqliteAdapte
 }
 
 /**
- * Gives the connection to one statement or transaction at a time. An unrelated
+ * Gives the connection to one statement or transaction at a time. Prisma's adapter has a single connection, so an unrelated
  * statement would otherwise join the open transaction, read its uncommitted rows and be rolled back with it.
  */
 class SerializedAdapter implements SqlDriverAdapter {
-  readonly provider = identity.provider;
-  readonly adapterName = identity.adapterName;
-  readonly #driver: Connection;
+  readonly provider = 'sqlite';
+  readonly adapterName: string;
+  readonly #driver: SqlDriverAdapter;
   readonly #options: SqliteAdapterOptions;
   readonly #connection = createLimiter(1);
 
-  constructor(driver: Connection, options: SqliteAdapterOptions) {
+  constructor(driver: SqlDriverAdapter, options: SqliteAdapterOptions) {
+    this.adapterName = driver.adapterName;
     this.#driver = driver;
     this.#options = options;
   }
@@ -90,26 +94,28 @@ class SerializedAdapter implements SqlDriverAdapter {
   }
 
   queryRaw(query: SqlQuery): Promise<SqlResultSet> {
-    return this.#runExclusive(() => this.#driver.query(query));
+    return this.#runExclusive(() => this.#driver.queryRaw(query));
   }
 
   executeRaw(query: SqlQuery): Promise<number> {
-    return this.#runExclusive(() => this.#driver.execute(query));
+    return this.#runExclusive(() => this.#driver.executeRaw(query));
   }
 
   executeScript(script: string): Promise<void> {
     return this.#runExclusive(() => this.#driver.executeScript(script));
   }
 
-  startTransaction(): Promise<Transaction> {
+  startTransaction(level?: IsolationLevel): Promise<Transaction> {
     return this.#retryWhileBusy(async () => {
-      const transaction = this.#createTransaction(await this.#acquire());
+      const release = await this.#acquire();
+      let transaction: Transaction | undefined;
       try {
-        this.#driver.executeScript('BEGIN');
+        transaction = this.#wrapTransaction(await this.#driver.startTransaction(level), release);
         await transaction.executeRaw(takeWriteLock);
         return transaction;
       } catch (error) {
-        await transaction.rollback();
+        await transaction?.rollback();
+        release();
         throw error;
       }
     });
@@ -123,31 +129,36 @@ class SerializedAdapter implements SqlDriverAdapter {
     try {
       await this.#maintain(checkpoint);
     } finally {
-      await this.#runExclusive(() => this.#driver.close());
+      await this.#runExclusive(() => this.#driver.dispose());
     }
   }
 
   /** Runs a script that can be left out if the database is busy or unwritable. */
   async #maintain(script: string): Promise<void> {
     try {
-      await this.#connection.run(async () => this.#driver.executeScript(script));
+      await this.#connection.run(() => this.#driver.executeScript(script));
     } catch (error) {
       const code = readSqliteCode(error);
       if (!code.startsWith('SQLITE_BUSY') && !unwritableSqliteCodes.test(code)) throw error;
     }
   }
 
-  /** Prisma sends COMMIT or ROLLBACK as a statement, and then calls `commit` or `rollback`. */
-  #createTransaction(release: () => void): Transaction {
-    const run = <Result>(work: () => Result) => Promise.try(work).catch(this.#rethrow);
+  #wrapTransaction(transaction: Transaction, release: () => void): Transaction {
     return {
-      ...identity,
-      options: { usePhantomQuery: false },
-      queryRaw: (query) => run(() => this.#driver.query(query)),
-      executeRaw: (query) => run(() => this.#driver.execute(query)),
-      commit: async () => release(),
-      // Prisma sends no ROLLBACK after a failed COMMIT, which can leave the transaction open. A second one fails harmlessly.
-      rollback: () => Promise.try(() => this.#driver.executeScript('ROLLBACK')).then(release, release),
+      provider: transaction.provider,
+      adapterName: transaction.adapterName,
+      options: transaction.options,
+      queryRaw: (query) => transaction.queryRaw(query).catch(this.#rethrow),
+      executeRaw: (query) => transaction.executeRaw(query).catch(this.#rethrow),
+      commit: () => transaction.commit().finally(release),
+      rollback: async () => {
+        // Prisma sends no ROLLBACK after a failed COMMIT, which can leave the transaction open. A second one fails harmlessly.
+        await transaction.executeRaw(rollBack).catch(() => undefined);
+        await transaction.rollback().finally(release);
+      },
+      createSavepoint: transaction.createSavepoint?.bind(transaction),
+      rollbackToSavepoint: transaction.rollbackToSavepoint?.bind(transaction),
+      releaseSavepoint: transaction.releaseSavepoint?.bind(transaction),
     };
   }
 
@@ -158,8 +169,8 @@ class SerializedAdapter implements SqlDriverAdapter {
     return acquired.promise;
   }
 
-  #runExclusive<Result>(work: () => Result): Promise<Result> {
-    return this.#retryWhileBusy(() => this.#connection.run(async () => work()));
+  #runExclusive<Result>(work: () => Promise<Result>): Promise<Result> {
+    return this.#retryWhileBusy(() => this.#connection.run(work));
   }
 
   /** Retries while another process holds the write lock. The connection is free for reads between attempts. */
