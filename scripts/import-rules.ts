@@ -93,6 +93,9 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 /** Paths outside `src/` that every module except the dashboard may import. */
 const sharedPaths = ['../prisma/types.ts', '../package.json', '../bin'];
 
+/** The files behind `ClusterReader`. Code outside `inventory/scan/` asks the reader, or reports an event to it. */
+const readerInternals = /^inventory\/scan\/(cache|confirmation|scanner|schedule|watch)\.ts$/;
+
 export interface ImportViolation {
   readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE' | 'WRONG_TIER';
   readonly message: string;
@@ -164,6 +167,8 @@ function checkFile(file: string, targets: readonly string[]): ImportViolation[] 
     const owner = /^(features\/[^/]+|jobs|guests)\//.exec(target)?.[1];
     if (owner && owner !== module && target !== `${owner}/index.ts`)
       return [{ code: 'PRIVATE_FILE', message: `${prefix}: import ${owner}/index.ts instead` }];
+    if (readerInternals.test(target) && !isWithin(file, 'inventory/scan'))
+      return [{ code: 'PRIVATE_FILE', message: `${prefix}: use inventory/scan/reader.ts instead` }];
     if (isWithin(file, `${module}/plan`) && /\/(handlers|service)[/.]/.test(target))
       return [{ code: 'IMPURE_PLAN', message: `${prefix}: plans must not depend on handlers or services` }];
     return [];

@@ -36,7 +36,6 @@ import {
   type Replicator,
 } from '../features/replication/index.ts';
 import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
-import { requireScan } from '../inventory/scan/watch.ts';
 import { createJobService, type JobHandlers, type JobService, type RunHandler } from '../jobs/index.ts';
 import type { LinkJobs, OptionalFeatures } from './optional-features.ts';
 import { createScanFeatures, type ScanFeatureOptions } from './scan-features.ts';
@@ -133,10 +132,9 @@ function createJobHandlers(
   const classRun: RunHandler = { checkRetry: checkClassRetry, onFinished };
   return {
     steps: {
-      REPLICA: withBaseCopies(replicaStepHandler, (clusterId, vmid) => {
-        const cluster = runtime.clusters.get(clusterId);
-        if (cluster) requireScan(cluster.cache, [{ vmid }]);
-      }),
+      REPLICA: withBaseCopies(replicaStepHandler, (clusterId, vmid) =>
+        runtime.clusters.get(clusterId)?.reader.note('guests-changed', { vmids: [vmid] }),
+      ),
       RECOVER: recoverStepHandler,
       TRANSFER: links.stepHandler,
       UPDATE: createUpdateStepHandler(links.remoteCopies),
@@ -158,9 +156,7 @@ function createJobHandlers(
         findBlocked: (run) => findCancelledCopyError(runtime, run),
         onFinished: async (database, run) => {
           await onFinished(database, run);
-          // The watch compares with the last scan, so it would miss the deletion of a copy that no scan has seen.
-          const cluster = runtime.clusters.get(run.clusterId);
-          if (cluster) requireScan(cluster.cache, []);
+          runtime.clusters.get(run.clusterId)?.reader.note('copies-made');
         },
       },
       CLASS_RESET: classRun,

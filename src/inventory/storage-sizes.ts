@@ -3,17 +3,27 @@
  * each disk holds, and how many guests use each storage.
  */
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getVolumeUsage, listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
+import {
+  getVolumeUsage,
+  listStorageContent,
+  listStorageDefinitions,
+  type StorageVolume,
+} from '../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import { diskContent, holdsDisks } from '../proxmox/storage-types.ts';
 import { isIncompleteName } from './lineage/incomplete-name.ts';
 import type { ClusterObservation, ObservedStorage } from './observation.ts';
-import { VolumeListings } from './scan/schedule.ts';
+
+interface Listings {
+  reuse(key: string, now: number, list: () => Promise<StorageVolume[]>): Promise<StorageVolume[]>;
+}
+
+const noListings: Listings = { reuse: (_key, _now, list) => list() };
 
 interface ReadOptions {
   /** Earlier listings of the cluster that may be reused. */
-  listings?: VolumeListings;
+  listings?: Listings;
   signal?: AbortSignal;
 }
 
@@ -33,7 +43,7 @@ const reportingTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'zfsp
 export async function readSizes<Subject extends SizeSubject>(
   client: ProxmoxClient,
   subject: Subject,
-  { vmids, listings = new VolumeListings(), signal }: ReadOptions & { vmids: readonly number[] },
+  { vmids, listings = noListings, signal }: ReadOptions & { vmids: readonly number[] },
 ): Promise<Subject> {
   const definitions = subject.storages.some(({ type }) => type === 'zfspool')
     ? await ignoreProxmoxError(listStorageDefinitions(client, { signal }))
@@ -100,7 +110,7 @@ function listMeasurable({ node, name, type, active }: ObservedStorage, templates
 export async function countGuests(
   client: ProxmoxClient,
   observation: ClusterObservation,
-  { listings = new VolumeListings(), signal }: ReadOptions = {},
+  { listings = noListings, signal }: ReadOptions = {},
 ): Promise<ClusterObservation> {
   const regularGuests = observation.guests.filter(
     ({ template, name }) => !template && !isIncompleteName(name),

@@ -1,5 +1,5 @@
 import { describeUnknownCluster } from '../domain/unknown-cluster.ts';
-import { createTemplateCache, type TemplateCache } from '../inventory/scan/cache.ts';
+import { ClusterReader } from '../inventory/scan/reader.ts';
 import type { Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createWakeSignal, type WakeSignal } from '../lib/concurrency.ts';
@@ -16,7 +16,7 @@ import type { RunRow } from './rows.ts';
 export interface EngineCluster {
   id: string;
   client: ProxmoxClient;
-  cache: TemplateCache;
+  reader: ClusterReader;
   wakeSignal: WakeSignal;
   /** Maps each deferred run's ID to the time of its next attempt, in epoch milliseconds. */
   deferredRuns: Map<number, Date>;
@@ -100,7 +100,7 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
     {
       id,
       client,
-      cache: createTemplateCache(),
+      reader: new ClusterReader(client),
       wakeSignal: createWakeSignal(clock),
       deferredRuns: new Map(),
       hasNewPolicy: false,

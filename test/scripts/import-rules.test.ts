@@ -9,6 +9,8 @@ function check(sources: Record<string, string>): string[] {
 test.each([
   ['jobs/a.ts', '../store/store.ts'],
   ['jobs/a.ts', './lease.ts'],
+  ['jobs/a.ts', '../inventory/scan/reader.ts'],
+  ['inventory/scan/a.ts', './cache.ts'],
   ['features/links/a.ts', '../replication/index.ts'],
   ['cli/commands/demo/a.ts', '../../../simulator/simulator.ts'],
   ['store/a.ts', '../../prisma/types.ts'],
@@ -33,6 +35,8 @@ test.each([
   ['graphql/a.ts', '../features/links/service.ts', 'PRIVATE_FILE'],
   ['guests/a.ts', '../jobs/lease.ts', 'PRIVATE_FILE'],
   ['app/a.ts', '../guests/clone.ts', 'PRIVATE_FILE'],
+  ['features/replication/a.ts', '../../inventory/scan/cache.ts', 'PRIVATE_FILE'],
+  ['inventory/proof/a.ts', '../scan/scanner.ts', 'PRIVATE_FILE'],
   ['features/links/plan/a.ts', '../handlers/transfer.ts', 'IMPURE_PLAN'],
   ['features/links/plan/a.ts', '../service.ts', 'IMPURE_PLAN'],
   ['features/unlisted/a.ts', 'zod', 'UNKNOWN_MODULE'],

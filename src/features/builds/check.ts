@@ -64,7 +64,7 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   const found = await discover(context, request);
   const release = found instanceof DiscoveryError ? undefined : found;
   // The scan restores builds that the database has lost, and notices deleted templates and disks.
-  cluster.cache.listings.expire();
+  cluster.reader.note('volumes-needed');
   const observation = await scanOnce({ engine, cluster, lease, signal });
   const policy = await readPolicy(engine, cluster.id);
   const preflight = await checkPreconditions({

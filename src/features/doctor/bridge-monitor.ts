@@ -2,14 +2,13 @@
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { lacksBridge, readBridgeFacts, type BridgeFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ObservedTemplate } from '../../inventory/observation.ts';
+import { facts as clusterFacts, isFresh } from '../../inventory/scan/freshness.ts';
 import { digest } from '../../lib/digest.ts';
 import { listBridges } from '../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { ServedTemplate } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import type { ScanFinding } from './scan-findings.ts';
-
-const intervalMs = 60 * 60_000;
 
 const pendingAdvice = 'Apply the network configuration there (System > Network > Apply Configuration)';
 const unlistedAdvice =
@@ -31,7 +30,7 @@ export function createBridgeCheck() {
     const nodes = listOnlineNodes(scan.observation);
     const inputs = digest([nodes, [...new Set(uses.map(({ node, bridge }) => `${node} ${bridge}`))].sort()]);
     const last = checks.get(clusterId);
-    if (last?.inputs === inputs && Math.abs(at - last.at) < intervalMs)
+    if (last?.inputs === inputs && isFresh(clusterFacts.bridges, last.at, at))
       if (!(await hasGainedBridge(scan, uses, last.facts)))
         return findMissingBridges(uses, last.facts, earlier);
     const facts = await readBridgeFacts(

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Cause } from '../../domain/reason.ts';
+import { facts, isFresh } from '../../inventory/scan/freshness.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy, type ServedTemplate } from '../placements/index.ts';
@@ -10,8 +11,6 @@ import { findMissingPasswordPrivileges, listComparedVmids, listUnreadPasswords }
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
-
-const privilegeIntervalMs = 10 * 60_000;
 
 /**
  * Creates a scan listener that stores the findings about low storages, missing privileges and bridges, and who can use
@@ -37,7 +36,7 @@ export function createReadinessMonitor(sources: {
     });
     const earlier = parseScanFindings(row.scanFindings);
     let missing = earlier.filter(({ code }) => code === 'PRIVILEGE_MISSING');
-    const isDue = at >= (checkedAt.get(id) ?? -Infinity) + privilegeIntervalMs;
+    const isDue = !isFresh(facts.privileges, checkedAt.get(id) ?? -Infinity, at);
     if (client.isRoot) missing = [];
     else if (isDue || missing.length > 0) {
       if (isDue) checkedAt.set(id, at);

@@ -2,8 +2,7 @@ import { describeUnknownCluster } from '../../domain/unknown-cluster.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
-import { createTemplateCache, expireCache, type TemplateCache } from '../../inventory/scan/cache.ts';
-import { confirmObservation } from '../../inventory/scan/confirmation.ts';
+import { ClusterReader } from '../../inventory/scan/reader.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
 import { createLimiter, type Limiter } from '../../lib/concurrency.ts';
@@ -30,17 +29,16 @@ export interface LinksOptions {
 }
 
 export interface LinkContext extends LinksOptions {
-  /** Template caches by cluster ID. Not shared with inventory scans, which run concurrently. */
-  readonly caches: ReadonlyMap<string, TemplateCache>;
+  /** By cluster ID. A link records nothing that it reads, so with the inventory's reader it would hide changes from the watch. */
+  readonly readers: ReadonlyMap<string, ClusterReader>;
   /** By `<from> <to>`. The scans of a link's two clusters take turns, so that the later one has the last word. */
   readonly refreshes: ReadonlyMap<string, Limiter>;
 }
 
 export function createLinkContext(options: LinksOptions): LinkContext {
-  const ids = [...options.clients.keys()];
   return {
     ...options,
-    caches: new Map(ids.map((id) => [id, createTemplateCache()])),
+    readers: new Map([...options.clients].map(([id, client]) => [id, new ClusterReader(client)])),
     refreshes: new Map(options.links.map(({ from, to }) => [`${from} ${to}`, createLimiter(1)])),
   };
 }
@@ -52,9 +50,13 @@ export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: 
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, [...clients.keys()]));
 }
 
+export function getReader(context: LinkContext, clusterId: string): ClusterReader {
+  return context.readers.get(clusterId) ?? new ClusterReader(getClient(context, clusterId));
+}
+
 /** Makes the next plan of a link read both clusters again. */
-export function expireLinkedClusters({ caches }: LinkContext, { from, to }: Link): void {
-  for (const [id, cache] of caches) if (id === from || id === to) expireCache(cache);
+export function expireLinkedClusters({ readers }: LinkContext, { from, to }: Link): void {
+  for (const id of [from, to]) readers.get(id)?.note('request-made');
 }
 
 /** Reads the state of a link's source or target cluster without updating the stored inventory. */
@@ -63,10 +65,13 @@ export async function observeLinkedCluster(
   clusterId: string,
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
-  const cache = context.caches.get(clusterId) ?? createTemplateCache();
   const trustSources = createTrustSources(context, clusterId);
-  const client = getClient(context, clusterId);
-  return observeAndProve({ ...context, trustSources }, { client, clusterId, cache, signal });
+  const cluster = {
+    id: clusterId,
+    client: getClient(context, clusterId),
+    reader: getReader(context, clusterId),
+  };
+  return observeAndProve({ ...context, trustSources }, cluster, signal);
 }
 
 /**
@@ -79,10 +84,8 @@ export async function confirmLinkedCluster(
   signal?: AbortSignal,
 ): Promise<ClusterObservation> {
   const { clusterId } = observation;
-  const cache = context.caches.get(clusterId) ?? createTemplateCache();
-  const nodes = observation.nodes.map(({ name }) => name);
   const client = getClient(context, clusterId);
-  const confirmed = await confirmObservation({ client, observation, cache, nodes, sources: [], signal });
+  const confirmed = await getReader(context, clusterId).confirm(observation, { sources: [], signal });
   const trustSources = createTrustSources(context, clusterId);
   return proveObservation({ ...context, client, signal, trustSources }, confirmed);
 }

@@ -17,7 +17,7 @@ import {
 } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
-import { assumeSmallestSizes, readSizes } from '../../inventory/storage-sizes.ts';
+import { assumeSmallestSizes } from '../../inventory/storage-sizes.ts';
 import { finalPhases } from '../../jobs/index.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
@@ -37,6 +37,7 @@ import {
   confirmLinkedCluster,
   expireLinkedClusters,
   getClient,
+  getReader,
   loadLinkSide,
   observeLinkedCluster,
   type LinkContext,
@@ -88,10 +89,9 @@ export async function loadLinkPlan(
   const { signal } = options;
   const confirmed = await confirmLinkedCluster(context, target, signal);
   const vmids = steps.map(({ sourceVmid }) => sourceVmid);
-  const listings = context.caches.get(link.from)?.listings;
   const confirmedInput = replace(
-    await readSizes(getClient(context, link.from), source, { vmids, listings, signal }),
-    await readSizes(getClient(context, link.to), confirmed, { vmids: [], signal }),
+    await getReader(context, link.from).addSizes(source, { vmids, signal }),
+    await getReader(context, link.to).addSizes(confirmed, { vmids: [], signal }),
   );
   return { target: confirmed, plan: planLink(confirmedInput), input: confirmedInput };
 }

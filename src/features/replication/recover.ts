@@ -11,7 +11,6 @@ import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
 import { readProfile } from '../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { getBuildKey } from '../../inventory/revocations.ts';
-import { expireCache } from '../../inventory/scan/cache.ts';
 import { readSizes } from '../../inventory/storage-sizes.ts';
 import {
   finalPhases,
@@ -64,7 +63,7 @@ export function createRecoveryRunHandler(
 ): RunHandler {
   return {
     followUp: async (context) => {
-      expireCache(context.cluster.cache);
+      context.cluster.reader.note('request-made');
       await followOwnDelivery(engine, context);
       return 0;
     },
@@ -170,7 +169,7 @@ async function checkNotRunning(database: Database, key: { clusterId: string; nam
 }
 
 async function scanCluster(options: ScanOptions): Promise<ClusterObservation> {
-  expireCache(options.cluster.cache);
+  options.cluster.reader.note('request-made');
   const observation = await scanOnce(options);
   if (isReached(observation) && observation.quorate !== false) return observation;
   const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'it has no quorum';

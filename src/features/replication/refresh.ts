@@ -15,7 +15,6 @@ import { partitionPlannedRemovals } from './removals.ts';
 import { planScan } from './run.ts';
 import type { ClusterPlan, ScanOptions } from './runtime.ts';
 import {
-  countAsActive,
   emitScanEvents,
   getGuardedStore,
   isReached,
@@ -30,7 +29,7 @@ import {
  */
 export function scanAndRefresh(options: ScanOptions): Promise<ClusterObservation> {
   const { engine, cluster } = options;
-  return countAsActive(cluster, () =>
+  return cluster.reader.whileScanning(() =>
     withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () =>
       engine.withEarlyStop(toProofContext(options), await readObservation(options), (proven) =>
         recordAndRefresh(options, proven),

@@ -13,7 +13,6 @@ import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import { findLastCopies } from '../../inventory/images.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
-import { expireCache } from '../../inventory/scan/cache.ts';
 import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -291,7 +290,8 @@ async function scanCluster(
   subject?: ScanSubject,
 ): Promise<PlanContext> {
   const clusterId = cluster.id;
-  expireCache(cluster.cache, await readUnrelatedReplicas(engine.store.prisma, clusterId, subject));
+  const except = await readUnrelatedReplicas(engine.store.prisma, clusterId, subject);
+  cluster.reader.note('request-made', { except });
   const observation = await scanOnce({ engine, cluster });
   if (!observation.reachable || observation.guestsHidden) {
     const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';

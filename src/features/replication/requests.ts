@@ -1,11 +1,7 @@
 import { z } from 'zod';
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import {
-  inspectRequestedGuests,
-  lacksTemplates,
-  withRequestedTemplates,
-} from '../../inventory/scan/new-templates.ts';
+import { inspectRequestedGuests, lacksTemplates } from '../../inventory/scan/new-templates.ts';
 import { readTemplateRows } from '../../inventory/template-rows.ts';
 import {
   announceRuns,
@@ -209,7 +205,7 @@ export async function resolveClusters(
       // The scan reports a cluster that cannot be read.
       const requested = await ignoreProxmoxError(inspectRequestedGuests(cluster.client, vmids));
       if (requested?.refusal) throw new JobError('TEMPLATE_NOT_FOUND', requested.refusal);
-      const observation = await withRequestedTemplates(cluster.cache, requested?.templates ?? [], () =>
+      const observation = await cluster.reader.withNewTemplates(requested?.templates ?? [], () =>
         scanOnce({ engine, cluster }),
       );
       return readClusterNames(engine, cluster.id, observation);

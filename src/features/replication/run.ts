@@ -3,7 +3,6 @@
  * (`handlers/replica-step.ts`). A dry run is the same up to the plan.
  */
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { expireCache } from '../../inventory/scan/cache.ts';
 import type { PlanFailure, RunHandler, RunRow } from '../../jobs/index.ts';
 import { coversCluster, readClusterEvaluation } from '../placements/index.ts';
 import { postponeUnreadyWork } from './automatic-runs.ts';
@@ -41,7 +40,6 @@ import {
   planWithGate,
 } from './scan-plans.ts';
 import {
-  countAsActive,
   emitScanEvents,
   getGuardedStore,
   readObservation,
@@ -120,20 +118,20 @@ export function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   };
   const attempt = async () =>
     planScan(options, await verifyLineage(options, await readObservation(options)), record);
-  return countAsActive(cluster, async () => {
-    if (request !== undefined) expireCache(cluster.cache);
+  return cluster.reader.whileScanning(async () => {
+    if (request !== undefined) cluster.reader.note('request-made');
     // Decided before the scan, because a concurrent scan can expire or renew the listings that this one has used.
-    const reusesListings = cluster.cache.listings.hasReusable(engine.clock.now());
+    const reusesListings = cluster.reader.hasOlderVolumes();
     const first = await attempt();
     if (!isRun) return first;
     const sources = await listSourceClusters(options, first.plan);
     if (!reusesListings && sources.length === 0) return first;
     if (!(await hasExecutableWork(options, first.plan))) return first;
     for (const source of sources) {
-      source.cache.listings.expire();
+      source.reader.note('volumes-needed');
       await scanOnce({ engine, cluster: source, signal });
     }
-    cluster.cache.listings.expire();
+    cluster.reader.note('volumes-needed');
     return attempt();
   });
 }

@@ -1,8 +1,6 @@
 /** What a plan needs to know from Proxmox and from the removal gate. `run.ts` calls these functions in order. */
 import { addGuestAccess, readClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
-import { confirmObservation } from '../../inventory/scan/confirmation.ts';
-import { countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
 import { coversCluster } from '../placements/index.ts';
 import { computeDraft } from './plan/draft.ts';
@@ -44,17 +42,12 @@ export async function confirmWithNodes(
   observation: ClusterObservation,
   draft: Plan,
 ): Promise<ClusterObservation> {
-  const {
-    cluster: { client, cache },
-    signal,
-  } = options;
-  const nodes = observation.nodes.map(({ name }) => name);
+  const { cluster, signal } = options;
   // A replica that is about to be changed may have been edited since it was cached.
   const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
     method ? [sourceVmid, vmid ?? sourceVmid] : [],
   );
-  const confirmed = await confirmObservation({ client, observation, cache, nodes, sources, signal });
-  return verifyLineage(options, confirmed);
+  return verifyLineage(options, await cluster.reader.confirm(observation, { sources, signal }));
 }
 
 /**
@@ -72,7 +65,7 @@ export async function addCopyFacts({ cluster, signal }: ScanOptions, input: Plan
     details && vmids.has(vmid) ? [details] : [],
   );
   const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
-  const { client } = cluster;
+  const { client, reader } = cluster;
   const sourceNodes = observation.templates.flatMap(({ vmid, node }) => (vmids.has(vmid) ? node : []));
   const facts = await readClusterFacts({
     client,
@@ -83,11 +76,10 @@ export async function addCopyFacts({ cluster, signal }: ScanOptions, input: Plan
     signal,
   });
   const { access } = await addGuestAccess(client, facts, signal);
-  const { listings } = cluster.cache;
-  const sized = await readSizes(client, observation, { vmids: [...vmids], listings, signal });
+  const sized = await reader.addSizes(observation, { vmids: [...vmids], signal });
   return {
     ...input,
-    observation: await countGuests(client, sized, { listings, signal }),
+    observation: await reader.addGuestCounts(sized, signal),
     // A plan that knew less than the scan would replace an exposed replica with another, again and again.
     facts: { ...facts, access: access === 'unavailable' ? (observation.access?.guests ?? access) : access },
   };

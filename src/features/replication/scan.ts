@@ -11,8 +11,7 @@ import {
   unlessScanSuperseded,
   type RecordSummary,
 } from '../../inventory/record/recorder.ts';
-import { addAccess } from '../../inventory/scan/access.ts';
-import { observeCluster, type ObserveOptions } from '../../inventory/scan/scanner.ts';
+import type { ReadOptions } from '../../inventory/scan/reader.ts';
 import { readTrackedTemplates } from '../../inventory/template-rows.ts';
 import { guardStore, type EngineCluster } from '../../jobs/index.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
@@ -26,7 +25,7 @@ import type { ScanOptions } from './runtime.ts';
 /** Records a scan without planning, for example to check the VMIDs of a request. Rejects if it cannot be fully recorded. */
 export function scanOnce(options: ScanOptions): Promise<ClusterObservation> {
   const { cluster } = options;
-  return countAsActive(cluster, () =>
+  return cluster.reader.whileScanning(() =>
     withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
       const observation = await verifyLineage(options, await readObservation(options));
       emitScanEvents(options, observation, await recordEverywhere(options, { observation }));
@@ -35,24 +34,10 @@ export function scanOnce(options: ScanOptions): Promise<ClusterObservation> {
   );
 }
 
-/** Keeps the timer and the watch from starting another scan of a cluster meanwhile. */
-export async function countAsActive<Result>(
-  { cache }: EngineCluster,
-  scan: () => Promise<Result>,
-): Promise<Result> {
-  cache.activeScans += 1;
-  try {
-    return await scan();
-  } finally {
-    cache.activeScans -= 1;
-  }
-}
-
 /** Reads the state of a cluster. An unreachable cluster is reported in the result. */
 export function readObservation(options: ScanOptions): Promise<ClusterObservation> {
   const { engine, cluster, limiter = engine.scanLimiter, signal } = options;
-  const { client, cache, id: clusterId } = cluster;
-  return readCluster(engine, { client, clusterId, cache, limiter, signal });
+  return readCluster(engine, cluster, { limiter, signal });
 }
 
 /** Checks the origin of the observed templates. */
@@ -67,25 +52,26 @@ export function toProofContext({ engine, cluster: { id, client }, signal }: Scan
   return { ...engine, client, signal, trustSources: engine.planning.getTrustSources(id) };
 }
 
-type ReadContext = Pick<ProofContext, 'store' | 'logger'> & Pick<ObserveOptions, 'clock'>;
-type ReadOptions = Omit<ObserveOptions, 'known' | 'trust' | 'clock'>;
+type ReadCluster = Pick<EngineCluster, 'id' | 'client' | 'reader'>;
 
 /** Reads the state of a cluster and checks the origin of its templates, without recording the scan. */
 export async function observeAndProve(
-  context: ReadContext & Required<Pick<ProofContext, 'trustSources'>>,
-  options: ReadOptions,
+  context: Required<Pick<ProofContext, 'store' | 'logger' | 'trustSources'>>,
+  cluster: ReadCluster,
+  signal?: AbortSignal,
 ): Promise<ClusterObservation> {
-  const { client, signal } = options;
-  return proveObservation({ ...context, client, signal }, await readCluster(context, options));
+  const observation = await readCluster(context, cluster, { signal });
+  return proveObservation({ ...context, client: cluster.client, signal }, observation);
 }
 
-async function readCluster(context: ReadContext, options: ReadOptions): Promise<ClusterObservation> {
-  const { store, clock } = context;
-  const { clusterId } = options;
-  const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
-  const trust = await readTrustRule(store.prisma, clusterId);
-  const observation = await observeCluster({ ...options, known, trust, clock });
-  return observation.reachable ? addAccess(observation, { ...options, known }) : observation;
+async function readCluster(
+  context: { store: Store },
+  { id, reader }: ReadCluster,
+  options: Pick<ReadOptions, 'limiter' | 'signal'>,
+): Promise<ClusterObservation> {
+  const { prisma } = context.store;
+  const known = await readTrackedTemplates(prisma, await readClusterKey(context, id));
+  return reader.observe({ ...options, known, trust: await readTrustRule(prisma, id) });
 }
 
 /** Returns the store through which a scan writes. */

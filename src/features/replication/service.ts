@@ -1,5 +1,3 @@
-import { expireCache } from '../../inventory/scan/cache.ts';
-import { withRequestedTemplates } from '../../inventory/scan/new-templates.ts';
 import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { getCluster, type ClusterScanned, type Engine } from '../../jobs/index.ts';
 import { adoptTemplate, discardTemplateEdits } from './adoption.ts';
@@ -53,9 +51,10 @@ function scanClusters(
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
-      expireCache(cluster.cache, await readUnrelatedReplicas(engine.store.prisma, cluster.id, subject));
+      const except = await readUnrelatedReplicas(engine.store.prisma, cluster.id, subject);
+      cluster.reader.note('request-made', { except });
       cluster.client.retryCredentials();
-      const observation = await withRequestedTemplates(cluster.cache, vmids, () =>
+      const observation = await cluster.reader.withNewTemplates(vmids, () =>
         scanAndRefresh({ engine, cluster }),
       );
       return {

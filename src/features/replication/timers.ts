@@ -41,7 +41,7 @@ export async function scanIfAssigned(
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<void> {
-  if (cluster.cache.activeScans === 0) await scanWhileAssigned(engine, cluster, signal);
+  if (!cluster.reader.isScanning) await scanWhileAssigned(engine, cluster, signal);
 }
 
 async function scanWhileAssigned(

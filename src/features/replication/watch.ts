@@ -2,7 +2,6 @@
  * Polls each cluster and scans it when it has changed, has stopped responding or responds again. The watch only decides
  * when to scan. It stores and logs nothing, and the periodic scan finds whatever it misses.
  */
-import { detectChange } from '../../inventory/scan/watch.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { sleepUnlessAborted } from '../../lib/clock.ts';
@@ -68,13 +67,9 @@ function isFailure(result: PollResult): boolean {
   return result === 'REFUSED' || result === 'FAILED';
 }
 
-async function poll(
-  { client, cache }: EngineCluster,
-  pollIndex: number,
-  signal: AbortSignal,
-): Promise<PollResult> {
+async function poll({ reader }: EngineCluster, pollIndex: number, signal: AbortSignal): Promise<PollResult> {
   try {
-    return (await detectChange(client, { cache, pollIndex, signal })) ? 'CHANGED' : 'UNCHANGED';
+    return (await reader.poll(pollIndex, signal)) ? 'CHANGED' : 'UNCHANGED';
   } catch (error) {
     signal.throwIfAborted();
     // The error is not logged here. If it persists, a scan gets the same error and reports it.
@@ -91,7 +86,7 @@ async function isRecordedUnreachable({ store }: ReplicationRuntime, id: string):
 function countWatchedRows({ clusters }: ReplicationRuntime): number {
   return [...clusters.values()]
     .filter((cluster) => cluster.isAssigned())
-    .reduce((sum, { cache }) => sum + (cache.lastScan?.rows ?? 0), 0);
+    .reduce((sum, { reader }) => sum + reader.listLength, 0);
 }
 
 /**
@@ -112,7 +107,7 @@ export async function watchCluster(
     const delayMs = computePollDelay(intervals.scanMs, { ...backoff, rows: countWatchedRows(engine) });
     await sleepUnlessAborted(clock, delayMs, signal);
     tokens = Math.min(bucketSize, tokens + tokensPerPoll);
-    if (signal.aborted || !cluster.isAssigned() || cluster.cache.activeScans > 0) continue;
+    if (signal.aborted || !cluster.isAssigned() || cluster.reader.isScanning) continue;
     try {
       const result = await poll(cluster, pollIndex, signal);
       if (!isFailure(result)) engine.events.emit('poll', cluster.id);

@@ -1,7 +1,6 @@
 /** Loads the rows and tasks for the rules about moved disks, and applies them to a scan or to a single guest. */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { withoutUnusedDiskRemovals } from '../../proxmox/tasks/unused-disks.ts';
@@ -9,6 +8,7 @@ import type { Store } from '../../store/store.ts';
 import { fingerprintGeneration } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { toTemplateDetails } from '../scan/guests.ts';
+import { readTasks } from '../scan/tasks.ts';
 import {
   findDiskChange,
   hasRecordedVolumes,
@@ -72,8 +72,7 @@ async function readVerdict(
   const change = findDiskChange(found, row);
   if (!change) return undefined;
   if (!client) return { state: 'PENDING' };
-  const listTasks = (node: string) =>
-    ignoreProxmoxError(listNodeTasks(client, node, { source: 'all', vmid: row.vmid, signal }));
+  const listTasks = (node: string) => readTasks({ client, signal }, node, { vmid: row.vmid });
   const tasks = await listTasks(found.node);
   // Tasks stay behind when a guest migrates. Its former node may be gone permanently, so nothing waits for that node.
   const earlier = row.node === null || row.node === found.node ? [] : await listTasks(row.node);

@@ -20,7 +20,7 @@ import {
   listStorageNames,
 } from '../lineage/generation.ts';
 import type { TemplateDetails } from '../observation.ts';
-import { listingPeriodMs, rereadPeriodMs } from '../scan/schedule.ts';
+import { facts } from '../scan/freshness.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { findCloudinitVolume, readDiskRecord, type DiskRecord } from './disk-record.ts';
 
@@ -194,6 +194,6 @@ function hasOtherStorages({ details }: FoundTemplate, { storageNames }: MoveRow)
  * vouches only for the start of the cache's period. Within one storage, it may take a listing to see a change.
  */
 function findLastRead(found: FoundTemplate, row: MoveRow, record: DiskRecord | undefined): number {
-  const cachePeriodMs = hasOtherStorages(found, row) ? rereadPeriodMs : listingPeriodMs;
-  return Math.max(record?.readAt ?? Number(row.discoveredAt), Number(row.lastVerifiedAt) - cachePeriodMs);
+  const { maxAge } = hasOtherStorages(found, row) ? facts.configurations : facts.volumes;
+  return Math.max(record?.readAt ?? Number(row.discoveredAt), Number(row.lastVerifiedAt) - maxAge);
 }

@@ -4,8 +4,7 @@
  */
 import type { TemplateHistory } from '../../../prisma/types.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { hasSucceeded, listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { hasSucceeded, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { isDiskMove, isMigration, isResize } from '../../proxmox/tasks/task-types.ts';
 import {
   listOnlineNodes,
@@ -13,6 +12,7 @@ import {
   type ObservedTemplate,
   type TaskTrail,
 } from '../observation.ts';
+import { readTasks } from '../scan/tasks.ts';
 
 type Task = Pick<TaskStatus, 'node' | 'type' | 'startTime' | 'running' | 'exitStatus'>;
 
@@ -124,12 +124,11 @@ export function traceTasks(node: string, tasks: readonly (Task & { upid: string 
  * request fails.
  */
 export async function readLifecycle(
-  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
+  context: { client: ProxmoxClient; signal?: AbortSignal },
   { vmid, node }: Pick<ObservedTemplate, 'vmid' | 'node'>,
   observation: ClusterObservation,
 ): Promise<Lifecycle | undefined> {
-  const listTasks = (name: string) =>
-    ignoreProxmoxError(listNodeTasks(client, name, { source: 'all', vmid, signal }));
+  const listTasks = (name: string) => readTasks(context, name, { vmid });
   const own = await listTasks(node);
   if (own === undefined) return undefined;
   const [last] = listEvents(own);

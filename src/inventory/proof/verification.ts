@@ -13,7 +13,7 @@ import { keepRecordedGenerations } from '../lineage/recorded-generations.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
 import { followMoves, hasGeneration, type MoveContext, type ScanMoveContext } from '../moves/evidence.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
-import type { TemplateCache } from '../scan/cache.ts';
+import type { ClusterReader } from '../scan/reader.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { addVerdicts, readTrustRows } from '../trust/judgement.ts';
 import { createPermissionReader, type PermissionReader } from '../trust/permissions.ts';
@@ -242,7 +242,7 @@ export async function hasProvenMarker(
  * on first use. A Proxmox error is logged, and the next run tries again.
  */
 export async function signProvenMarkers(
-  { store, client, cache, logger, signal }: ProofContext & { cache: TemplateCache },
+  { store, client, reader, logger, signal }: ProofContext & { reader: ClusterReader },
   { clusterId, templates }: ClusterObservation,
 ): Promise<void> {
   for (const template of templates) {
@@ -259,7 +259,7 @@ export async function signProvenMarkers(
       if (!isProxmoxError(error)) throw error;
       logger.warn({ clusterId, vmid, code: error.code }, `Failed to sign a lineage marker: ${error.message}`);
     }
-    cache.guests.delete(vmid);
+    reader.note('reading-outdated', { vmids: [vmid] });
   }
 }
 

@@ -5,9 +5,8 @@ import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { readGuestAccess } from '../../proxmox/guest-access.ts';
 import { isExposed } from '../exposure.ts';
 import type { ClusterObservation, ObservedAccess } from '../observation.ts';
+import { facts, isFresh } from './freshness.ts';
 import type { ObserveOptions } from './scanner.ts';
-
-const periodMs = 60 * 60_000;
 
 /**
  * Reads the permissions of a cluster that has replicas: hourly, and when templates appear, disappear or change pools.
@@ -25,7 +24,7 @@ export async function addAccess(
   if (!hasReplicas) return observation;
   const guests = digest(templates.map(({ vmid, pool, details }) => [vmid, pool, details?.identity]));
   const last = cache.access;
-  if (last?.guests !== guests || Math.abs(at - last.at) >= periodMs || known.some(isExposed)) {
+  if (last?.guests !== guests || !isFresh(facts.permissions, last.at, at) || known.some(isExposed)) {
     const access = await readAccess(options);
     if (access) cache.access = { at, guests, access };
   }

@@ -2,6 +2,7 @@ import { pack } from '../../lib/pack.ts';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import type { ObservedAccess, TemplateDetails } from '../observation.ts';
+import { facts, isExpiredBy, type ClusterEvent } from './freshness.ts';
 import { VolumeListings } from './schedule.ts';
 
 /** The fields of a guest's resource list entry that are compared to detect configuration changes. */
@@ -32,7 +33,7 @@ export interface ScanSummary {
   possibleOriginals: number[];
 }
 
-/** Per-cluster state kept between scans, so that only new or changed guests are read. */
+/** What a `ClusterReader` keeps between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
   /** When the last scan began to read the configurations that were due, in epoch milliseconds. */
@@ -56,7 +57,7 @@ export interface TemplateCache {
   pools: ReadonlyMap<number, string | undefined>;
   /** The last reading of the permissions, with its time and a digest of the templates that existed then. */
   access?: { at: number; guests: string; access: ObservedAccess };
-  /** See `withRequestedTemplates`. */
+  /** See `ClusterReader.withNewTemplates`. */
   requested: Set<number>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
@@ -89,18 +90,30 @@ export function createTemplateCache(): TemplateCache {
   };
 }
 
-/**
- * Makes the next scan read every configuration, the volumes and the permissions, as it must when someone asks for it.
- *
- * @param except - The VMIDs of guests whose configurations need only be as fresh as in an automatic scan.
- */
-export function expireCache(
-  { guests, listings, access }: TemplateCache,
-  except: readonly number[] = [],
+/** The guests that an event concerns. By default, it concerns all. */
+export interface EventScope {
+  readonly vmids?: readonly number[];
+  readonly except?: readonly number[];
+}
+
+/** Expires the facts that name the event in `freshness.ts`. */
+export function noteEvent(
+  cache: TemplateCache,
+  event: ClusterEvent,
+  { vmids, except }: EventScope = {},
 ): void {
-  if (access) access.at = -Infinity;
-  guests.expire(guests.listVmids().difference(new Set(except)));
-  listings.expire();
+  const { guests, listings, access } = cache;
+  // Without a summary, every poll reports a change until the next scan.
+  if (isExpiredBy(facts.resources, event)) cache.lastScan = undefined;
+  if (isExpiredBy(facts.configurations, event))
+    guests.expire(vmids ?? guests.listVmids().difference(new Set(except)));
+  if (isExpiredBy(facts.volumes, event)) listings.expire();
+  if (isExpiredBy(facts.permissions, event) && access) access.at = -Infinity;
+}
+
+/** Makes the scan read the given guests again. */
+export function noteOutdated(cache: TemplateCache, guests: readonly { vmid: number }[]): void {
+  noteEvent(cache, 'reading-outdated', { vmids: guests.map(({ vmid }) => vmid) });
 }
 
 /**
@@ -109,7 +122,7 @@ export function expireCache(
  */
 export function expirePoolChanges(cache: TemplateCache, rows: readonly GuestResource[]): void {
   const changed = rows.filter(({ vmid, pool }) => cache.pools.get(vmid) !== pool);
-  cache.guests.expire(changed.map(({ vmid }) => vmid));
+  noteOutdated(cache, changed);
   cache.pools = new Map(rows.map(({ vmid, pool }) => [vmid, pool]));
 }
 

@@ -11,7 +11,7 @@ import { findFileOwner } from '../../proxmox/guests/disks.ts';
 import { diskContent } from '../../proxmox/storage-types.ts';
 import { toVolumeName } from '../lineage/generation.ts';
 import { marksCopy } from '../lineage/marker.ts';
-import { fingerprintRow, type TemplateCache } from './cache.ts';
+import { fingerprintRow, noteOutdated, type TemplateCache } from './cache.ts';
 import { isProbeDue } from './schedule.ts';
 import type { ExpiryInput } from './volumes.ts';
 
@@ -43,7 +43,8 @@ export async function expireChangedDisks(
   const byStorage = [...Map.groupBy(probes, ({ storage }) => storage).values()];
   const doubtful = await Promise.all(byStorage.map((group) => selectDoubtful(group, options)));
   signal?.throwIfAborted();
-  cache.guests.expire(doubtful.flat().map(({ guest }) => guest.vmid));
+  const changed = doubtful.flat().map(({ guest }) => guest);
+  noteOutdated(cache, changed);
 }
 
 /** Lists no probe for a template whose volumes the scan will check anyway, or whose last check has failed. */

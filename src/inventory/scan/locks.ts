@@ -1,12 +1,12 @@
 /** Finds out whether a locked template only waits for a task, such as a backup, a migration or a clone. */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
-import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
+import type { TaskStatus } from '../../proxmox/endpoints/tasks.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
 import { mayHoldLock } from '../../proxmox/tasks/locks.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedTemplate } from '../observation.ts';
-import type { TemplateCache } from './cache.ts';
-import { requireScan } from './watch.ts';
+import { noteEvent, type TemplateCache } from './cache.ts';
+import { readTasks } from './tasks.ts';
 
 /**
  * A task that has run for longer probably hangs, so its lock is reported like one that no task holds. A backup job is
@@ -46,7 +46,7 @@ export async function checkLocks(
   });
   const lists = await Promise.all(
     [...new Set(locked.flatMap(({ nodes }) => nodes))].map((node) =>
-      ignoreProxmoxError(listNodeTasks(client, node, { source: 'active', signal })),
+      readTasks(options, node, { source: 'active' }),
     ),
   );
   const tasks = lists.flatMap((list) => list ?? []);
@@ -57,7 +57,8 @@ export async function checkLocks(
       (await isReleased(template, held.lock, options));
     checked.set(template, { ...template, isLockTemporary });
     // The resource list has missed this lock, so it may not show its end either.
-    if (isLockTemporary && template.lock === undefined) requireScan(cache, [template]);
+    if (isLockTemporary && template.lock === undefined)
+      noteEvent(cache, 'guests-changed', { vmids: [held.vmid] });
   }
   signal?.throwIfAborted();
   return { ...observation, templates: observation.templates.map((item) => checked.get(item) ?? item) };

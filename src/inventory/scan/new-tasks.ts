@@ -1,7 +1,7 @@
 /** Follows a cluster's tasks from one poll to the next. */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import type { TaskStatus } from '../../proxmox/endpoints/tasks.ts';
+import { readTasks } from './tasks.ts';
 
 interface TaskLists {
   /** The finished tasks in the cluster's list at the previous poll. Undefined at the first poll. */
@@ -28,7 +28,7 @@ export async function listNewTasks(
   const lists = [...Map.groupBy(listed, ({ node }) => node)].map(async ([node, tasks]) => {
     if (!nodes.has(node) || !tasks.every(isNew)) return tasks;
     const lastEnd = Math.max(0, ...seen.flatMap((task) => (task.node === node ? (task.endTime ?? 0) : [])));
-    const history = await ignoreProxmoxError(listNodeTasks(client, node, { signal }));
+    const history = await readTasks({ client, signal }, node, { source: 'archive' });
     return [...tasks, ...(history ?? []).filter(({ endTime = 0 }) => endTime >= lastEnd)];
   });
   return (await Promise.all(lists)).flat().filter(isNew);

@@ -12,7 +12,6 @@ import { isVmidVacant } from '../../proxmox/endpoints/vmids.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { TransportError, withTimeout } from '../../proxmox/http/transport.ts';
-import type { TemplateCache } from './cache.ts';
 
 interface RequestedGuests {
   /** The VMIDs whose configuration has the template flag, and whose conversion has ended. */
@@ -100,22 +99,4 @@ async function isBeingConverted(
   const typefilter = kind === 'qemu' ? 'qmtemplate' : 'vztemplate';
   const tasks = await listNodeTasks(client, node, { source: 'active', typefilter, vmid, signal });
   return tasks.some(({ type, running }) => running && type === typefilter);
-}
-
-/**
- * Runs a scan that reads the given templates, whatever the list says. So does every scan that starts meanwhile, because
- * it may be recorded in place of this one. Later scans read them because they have rows.
- */
-export async function withRequestedTemplates<Result>(
-  cache: TemplateCache,
-  vmids: readonly number[],
-  scan: () => Promise<Result>,
-): Promise<Result> {
-  cache.guests.expire(vmids);
-  for (const vmid of vmids) cache.requested.add(vmid);
-  try {
-    return await scan();
-  } finally {
-    for (const vmid of vmids) cache.requested.delete(vmid);
-  }
 }

@@ -6,6 +6,7 @@ import { findNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { isTooOldToReceive } from '../../proxmox/versions.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
+import { facts, isFresh } from './freshness.ts';
 
 /** Builds the cluster's node list, sorted by name, from its resource list and membership status. */
 export function observeNodes(resources: ClusterResources, status: ClusterStatus | undefined): ObservedNode[] {
@@ -61,9 +62,6 @@ export function observeStorages(resources: ClusterResources): ObservedStorage[] 
     .sort((a, b) => compareStrings(a.node, b.node) || compareStrings(a.name, b.name));
 }
 
-/** How long a node's version is cached. A node can be upgraded without a restart. */
-const versionMaxAgeMs = 3_600_000;
-
 interface VersionReadOptions {
   client: ProxmoxClient;
   cache: Pick<TemplateCache, 'versions'>;
@@ -94,7 +92,7 @@ async function readNodeVersion(
 ): Promise<string | undefined> {
   const now = client.clock.now();
   const cached = versions.get(name);
-  if (state === 'ONLINE' && cached && Math.abs(now - cached.readAt) < versionMaxAgeMs) return cached.version;
+  if (state === 'ONLINE' && cached && isFresh(facts.versions, cached.readAt, now)) return cached.version;
   versions.delete(name);
   if (state !== 'ONLINE') return undefined;
   const version = await findNodeVersion(client, name, signal);

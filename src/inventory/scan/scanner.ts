@@ -17,7 +17,7 @@ import { readStamp } from '../stamps/stamp.ts';
 import { hasOtherUsage } from '../stamps/volumes.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { confirmAbsentGuests, describeIncompleteList } from './absent-guests.ts';
-import { expirePoolChanges, type TemplateCache } from './cache.ts';
+import { expirePoolChanges, noteEvent, noteOutdated, type TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { expireChangedDisks } from './disk-probes.ts';
 import { readGuests, type GuestReadResult } from './guests.ts';
@@ -57,8 +57,8 @@ export interface ObserveOptions {
   /** Maximum age of a cached template configuration. Default: 10 minutes. */
   maxAgeMs?: number;
   trust?: TrustRule;
-  /** Leaves out the firewalls and passwords, for a scan that compares no copies. */
-  skipsInheritance?: boolean;
+  /** Leaves out the firewalls, passwords and permissions, for a scan that compares no copies. */
+  isSurvey?: boolean;
   /** Limits concurrent scans across clusters. A scan takes a slot only after its cluster responds. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
@@ -69,7 +69,7 @@ export interface ObserveOptions {
  * that is new, changed or no longer listed, and one for each storage of those templates (see also `stamps.ts`,
  * `disk-probes.ts`, `inheritance.ts` and `isos.ts`).
  * Lists the guests again if one changes meanwhile (see `repetition.ts`).
- * Occasionally also repeats the reads (see `schedule.ts`) and requests each node's version. An unreachable cluster is
+ * Occasionally also repeats the reads (see `freshness.ts`) and requests each node's version. An unreachable cluster is
  * reported in the result; the promise rejects only if the scan is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
@@ -78,9 +78,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
   const reportUnreachable = (reason?: Reason) => {
-    // Disks may change while the cluster is unreachable, so list the volumes again once it is back.
-    cache.listings.expire();
-    cache.lastScan = undefined;
+    noteEvent(cache, 'cluster-lost');
     return describeUnreachable(clusterId, at, reason);
   };
   if (failure) return reportUnreachable(failure);
@@ -118,15 +116,12 @@ function expireChanged({ known, cache }: ObserveOptions): void {
       (row.configDigest !== undefined && row.configDigest !== cached?.digest) || hasOtherFirewall(row, cached)
     );
   });
-  guests.expire(changed.map(({ vmid }) => vmid));
+  noteOutdated(cache, changed);
   // Check the volumes again if a row contradicts the cached check. A row's integrity depends on more than its volumes,
   // so the contradiction can persist. Each one therefore triggers only one new check.
   const contradictions = known.filter((row) => contradictsVolumeCheck(row, guests.get(row.vmid)?.details));
-  guests.expire(
-    contradictions
-      .filter((row) => !cache.contradictions.has(toContradictionKey(row)))
-      .map(({ vmid }) => vmid),
-  );
+  const added = contradictions.filter((row) => !cache.contradictions.has(toContradictionKey(row)));
+  noteOutdated(cache, added);
   cache.contradictions = new Set(contradictions.map(toContradictionKey));
 }
 
@@ -168,12 +163,13 @@ async function collectGuests(
   // A scan may have waited minutes for its slot. Counting from its start would make the next scan repeat these reads.
   const interval = { from: cache.scannedAt, to: clock.now(), periodMs: maxAgeMs };
   // Guests on offline nodes miss their periodic rereads. Expire them, so that they are read when their node returns.
-  cache.guests.expire(guests.filter(({ node }) => !online.has(node)).map(({ vmid }) => vmid));
+  const unreachable = guests.filter(({ node }) => !online.has(node));
+  noteOutdated(cache, unreachable);
   const storages = resources.storages.filter(({ node, available }) => available && online.has(node));
   expireVolumeChecks(cache, { guests: candidates, storages, interval });
   await expireChangedDisks(options, { guests: candidates, storages, interval });
   const rows = new Map(options.known.map((row) => [row.vmid, row]));
-  const readOptions = { client, cache, interval, rows, skipsInheritance: options.skipsInheritance, signal };
+  const readOptions = { client, cache, interval, rows, skipsInheritance: options.isSurvey, signal };
   const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,

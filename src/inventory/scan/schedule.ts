@@ -1,17 +1,9 @@
 /**
- * Decides when a scan reads a configuration or lists a storage again, although the resource list shows no change. This
- * is needed because the list (`GET /cluster/resources`) does not reveal most edits or a deleted volume. All times are
- * in epoch milliseconds.
+ * Spreads the periodic reads of `freshness.ts` over the scans. They are needed because the resource list does not
+ * reveal most edits or a deleted volume. All times are in epoch milliseconds.
  */
 import type { StorageVolume } from '../../proxmox/endpoints/storages.ts';
-
-/** The time between two reads of an unchanged configuration. */
-export const rereadPeriodMs = 10 * 60_000;
-/**
- * The time between two listings of a storage's volumes. It is long because, on file storage, a listing runs `qemu-img`
- * for every disk of every guest (`list_images` in pve-storage's `Plugin.pm`).
- */
-export const listingPeriodMs = 3_600_000;
+import { facts, isFresh } from './freshness.ts';
 
 /** The multiples of this number, modulo 1, are evenly spread, also for VMIDs in steps of 10 or 100. */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
@@ -33,9 +25,9 @@ export function isRereadDue(vmid: number, interval: ScanInterval): boolean {
   return includesOffset(interval, (vmid * goldenRatio) % 1);
 }
 
-/** Returns whether a template's disks must be probed: twice as often as `isRereadDue`, so by each periodic scan. */
-export function isProbeDue(vmid: number, { periodMs = rereadPeriodMs, ...scans }: ScanInterval): boolean {
-  return isRereadDue(vmid, { ...scans, periodMs: periodMs / 2 });
+/** Returns whether a template's disks must be probed. */
+export function isProbeDue(vmid: number, interval: ScanInterval): boolean {
+  return isRereadDue(vmid, { ...interval, periodMs: interval.periodMs ?? facts.disks.maxAge });
 }
 
 /**
@@ -51,7 +43,10 @@ export function isRetryDue(interval: ScanInterval): boolean {
  *
  * @param offset - The position of the moment in each period, from 0 to 1.
  */
-function includesOffset({ from, to, periodMs = rereadPeriodMs }: ScanInterval, offset: number): boolean {
+function includesOffset(
+  { from, to, periodMs = facts.configurations.maxAge }: ScanInterval,
+  offset: number,
+): boolean {
   if (from === undefined || Math.abs(to - from) >= periodMs) return true;
   return Math.floor(from / periodMs - offset) !== Math.floor(to / periodMs - offset);
 }
@@ -75,7 +70,7 @@ export class VolumeListings {
   takeDue(reachable: readonly string[], now: number): Set<string> {
     const kept = reachable.flatMap((key) => {
       const at = this.#listedAt.get(key);
-      return at !== undefined && isRecent(at, now) ? [[key, at] as const] : [];
+      return at !== undefined && isFresh(facts.volumes, at, now) ? [[key, at] as const] : [];
     });
     this.#listedAt = new Map(kept);
     const due = new Set(reachable.filter((key) => !this.#listedAt.has(key)));
@@ -89,7 +84,7 @@ export class VolumeListings {
    * because the clock may have been set back.
    */
   hasReusable(now: number): boolean {
-    return [...this.#listedAt.values()].some((at) => at !== now && isRecent(at, now));
+    return [...this.#listedAt.values()].some((at) => at !== now && isFresh(facts.volumes, at, now));
   }
 
   /** Makes every storage due. */
@@ -103,13 +98,10 @@ export class VolumeListings {
    * every scan, and would otherwise cause a new listing each time.
    */
   async reuse(key: string, now: number, list: () => Promise<StorageVolume[]>): Promise<StorageVolume[]> {
-    for (const [other, { at }] of this.#forPlans) if (!isRecent(at, now)) this.#forPlans.delete(other);
+    for (const [other, { at }] of this.#forPlans)
+      if (!isFresh(facts.volumes, at, now)) this.#forPlans.delete(other);
     const entry = this.#forPlans.get(key) ?? { at: now, volumes: await list() };
     this.#forPlans.set(key, entry);
     return entry.volumes;
   }
-}
-
-function isRecent(listedAt: number, now: number): boolean {
-  return Math.abs(now - listedAt) < listingPeriodMs;
 }

@@ -5,7 +5,7 @@
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getVolumeUsage } from '../../proxmox/endpoints/storages.ts';
-import { listNodeTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
+import type { TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import {
@@ -17,6 +17,7 @@ import {
 import { findLastEvent, traceTasks } from '../proof/lifecycle.ts';
 import { createSnapshotCheck } from '../stamps/volumes.ts';
 import type { TemplateCache } from './cache.ts';
+import { readTasks } from './tasks.ts';
 
 interface ReadingOptions {
   client: ProxmoxClient;
@@ -96,10 +97,10 @@ async function readTaskTrail(
 async function listTasks(
   node: string,
   vmid: number,
-  { client, histories, signal }: ReadingContext,
+  context: ReadingContext,
 ): Promise<TaskStatus[] | undefined> {
-  const history = await histories.getOrInsertComputed(node, async () => {
-    const tasks = await ignoreProxmoxError(listNodeTasks(client, node, { source: 'all', signal }));
+  const history = await context.histories.getOrInsertComputed(node, async () => {
+    const tasks = await readTasks(context, node);
     return tasks && Map.groupBy(tasks, ({ id }) => id);
   });
   return history && (history.get(String(vmid)) ?? []);

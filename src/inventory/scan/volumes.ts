@@ -3,7 +3,6 @@ import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import type { GuestResource, StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { hasVolume, listStorageContent } from '../../proxmox/endpoints/storages.ts';
-import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
@@ -12,8 +11,9 @@ import { readStorageNodes } from '../cluster-facts.ts';
 import { isCopiedDisk, toVolumeName } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { isDestruction } from '../proof/lifecycle.ts';
-import type { TemplateCache } from './cache.ts';
+import { noteOutdated, type TemplateCache } from './cache.ts';
 import { isRetryDue, type ScanInterval } from './schedule.ts';
+import { readTasks } from './tasks.ts';
 
 interface VolumeOptions {
   client: ProxmoxClient;
@@ -61,7 +61,7 @@ export function expireVolumeChecks(cache: TemplateCache, { guests, storages, int
         },
       });
     // People empty a storage before they remove it, so the cached configuration may name disks that have since moved.
-    if (details.disks.some(({ storage }) => lost.has(`${node}/${storage}`))) cache.guests.expire([vmid]);
+    if (details.disks.some(({ storage }) => lost.has(`${node}/${storage}`))) noteOutdated(cache, [{ vmid }]);
   }
 }
 
@@ -189,11 +189,8 @@ async function findMissingDisks(
 }
 
 /** Proxmox deletes a guest's disks before its configuration, and sets no lock meanwhile (`destroy_vm` in qemu-server). */
-async function isBeingDestroyed(
-  { node, vmid }: ObservedTemplate,
-  { client, signal }: VolumeCheck,
-): Promise<boolean> {
-  const tasks = await ignoreProxmoxError(listNodeTasks(client, node, { source: 'active', vmid, signal }));
+async function isBeingDestroyed({ node, vmid }: ObservedTemplate, check: VolumeCheck): Promise<boolean> {
+  const tasks = await readTasks(check, node, { source: 'active', vmid });
   return tasks?.some(({ running, type }) => running && isDestruction(type)) ?? false;
 }
 

@@ -10,7 +10,7 @@ import { isIncompleteName } from '../lineage/incomplete-name.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { isLifecycleChange } from '../proof/lifecycle.ts';
-import { fingerprintRow, type ScanSummary, type TemplateCache } from './cache.ts';
+import { fingerprintRow, noteEvent, type ScanSummary, type TemplateCache } from './cache.ts';
 import { listNewTasks } from './new-tasks.ts';
 
 /**
@@ -98,7 +98,7 @@ export async function detectChange(
   // A failed read can be ignored: a deleted template is detected through the list, and scans report unreadable ones.
   const config = await ignoreProxmoxError(getGuestConfig(client, original, { signal }));
   if (config === undefined || config.digest === original.digest) return isListChanged;
-  requireScan(cache, [original]);
+  noteEvent(cache, 'guests-changed', { vmids: [original.vmid] });
   return true;
 }
 
@@ -121,16 +121,6 @@ async function expireChangedOriginals(
   if (cache.activeScans > 0) return false;
   cache.seenTasks = listed;
   const changed = listChangedVmids(added).filter((vmid) => last.possibleOriginals.includes(vmid));
-  if (changed.length > 0)
-    requireScan(
-      cache,
-      changed.map((vmid) => ({ vmid })),
-    );
+  if (changed.length > 0) noteEvent(cache, 'guests-changed', { vmids: changed });
   return changed.length > 0;
-}
-
-/** Makes every poll report a change until a scan has read these guests again, as no later poll would see it itself. */
-export function requireScan(cache: TemplateCache, guests: readonly { vmid: number }[]): void {
-  cache.guests.expire(guests.map(({ vmid }) => vmid));
-  cache.lastScan = undefined;
 }

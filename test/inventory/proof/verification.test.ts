@@ -68,7 +68,7 @@ it.each([
   const context = {
     store: { vault: createVault(canEncrypt ? { read: () => ['a key'] } : undefined) },
     client: { call: async (request: unknown) => requests.push(request) },
-    cache: { guests: new Map() },
+    reader: { note: () => undefined },
   } as unknown as Parameters<typeof signProvenMarkers>[0];
 
   await signProvenMarkers(context, cluster({ ...replica, isRead, details, proof }));

@@ -1,6 +1,6 @@
 /** Changes a guest before each request of a scan, and before each pair of requests. */
 import { describe, expect, it } from 'vitest';
-import { createTemplateCache, expireCache } from '../../../src/inventory/scan/cache.ts';
+import { createTemplateCache, noteEvent } from '../../../src/inventory/scan/cache.ts';
 import { confirmObservation } from '../../../src/inventory/scan/confirmation.ts';
 import { observeCluster } from '../../../src/inventory/scan/scanner.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
@@ -45,7 +45,7 @@ describe.each(['qemu', 'lxc'] as const)('a %s template', (kind) => {
     async function prepare() {
       const lab = createLab(kind);
       if (known.length > 0) await lab.scan();
-      expireCache(lab.options.cache);
+      noteEvent(lab.options.cache, 'request-made');
       return lab;
     }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
-import { createTemplateCache, expireCache } from '../../../src/inventory/scan/cache.ts';
+import { createTemplateCache, noteEvent } from '../../../src/inventory/scan/cache.ts';
 import { observeCluster, type TrackedTemplate } from '../../../src/inventory/scan/scanner.ts';
 import { isRereadDue } from '../../../src/inventory/scan/schedule.ts';
 import type { ProxmoxClient } from '../../../src/proxmox/client.ts';
@@ -95,7 +95,7 @@ test('a disk that is named after another VMID is probed by that VMID, so its sto
   const volume = { storage: 'local', node: 'pve1', name, vmid: 777, format: 'qcow2', size: '1G' };
   await simulator.control({ do: 'add-volume', volume });
   await simulator.control({ do: 'set-guest', vmid: 100, config: { scsi1: `local:${name}` } });
-  expireCache(cache);
+  noteEvent(cache, 'request-made');
   const { templates } = await scan();
   expect(templates[0]?.details?.diskTimes).toHaveProperty('scsi1');
   expect((await scan(5)).listings).toEqual([]);
@@ -109,7 +109,7 @@ test('a storage that fails a probe is not probed again until it can be listed', 
 });
 
 test.each<[string, (lab: Lab) => unknown]>([
-  ['someone asks', ({ cache }) => expireCache(cache)],
+  ['someone asks', ({ cache }) => noteEvent(cache, 'request-made')],
   [
     'a template changed',
     ({ simulator }) => simulator.control({ do: 'set-guest', vmid: 101, config: { ostype: 'l24' } }),

@@ -4,8 +4,7 @@ import { findExcludedRange, listCopyRanges, type VmidRule } from '../../../domai
 import { countFreeVmids, formatVmidRange, type VmidRange } from '../../../domain/vmid.ts';
 import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
-import { createTemplateCache } from '../../../inventory/scan/cache.ts';
-import { observeCluster } from '../../../inventory/scan/scanner.ts';
+import { ClusterReader } from '../../../inventory/scan/reader.ts';
 import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { formatReplicaName, sanitizeGuestName, type ReplicationPolicy } from '../../placements/index.ts';
@@ -28,15 +27,7 @@ const maxMessages = 10;
 
 /** Scans the cluster without using stored or cached data. */
 export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation> {
-  const { clusterId, clock } = client;
-  return observeCluster({
-    client,
-    clusterId,
-    known: [],
-    cache: createTemplateCache(),
-    clock,
-    skipsInheritance: true,
-  });
+  return new ClusterReader(client).observe({ known: [], isSurvey: true });
 }
 
 export interface InitialPlan extends Plan {

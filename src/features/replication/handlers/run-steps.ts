@@ -50,7 +50,7 @@ export async function signMarkers(
   observation: ClusterObservation,
 ): Promise<void> {
   const client = guardClient(cluster.client, lease);
-  await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, observation);
+  await signProvenMarkers({ ...engine, client, reader: cluster.reader, signal }, observation);
 }
 
 /** Decides whether this run resumes, rolls back or releases each guest that an earlier run has left. */
