@@ -84,7 +84,8 @@ function createPlanningInputs(options: JobServicesOptions, links: LinkJobs): Pla
   const { features } = options;
   const now = () => new Date(options.clock.now());
   const loadFamilyLookup = (id: string) => features.families.loadFamilyLookup(options.store.prisma, id);
-  const trustOptions = { ...options, links: options.links ?? [], loadFamilyLookup };
+  const readNewestVmids = (id: string) => features.families.readNewestVmids(options, id);
+  const trustOptions = { ...options, links: options.links ?? [], loadFamilyLookup, readNewestVmids };
   return {
     loadFamilyLookup,
     getTrustSources: (clusterId) => createTrustSources(trustOptions, clusterId),

@@ -25,6 +25,7 @@ import {
   loadFamilyLookup,
   readFamilies,
   readGateFamilies,
+  readNewestVmids,
 } from '../features/families/index.ts';
 import {
   createLinkContext,
@@ -58,6 +59,7 @@ export const optionalFeatures = {
     createRevokedCloneTracker,
     loadFamilyLookup,
     readGateFamilies,
+    readNewestVmids,
     listOriginalRemovals,
     authorizeOriginalRemoval,
     auditOriginalRemoved,
@@ -93,6 +95,7 @@ function createLinkJobs(options: LinkJobOptions) {
     links,
     connect,
     loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
+    readNewestVmids: (clusterId) => readNewestVmids(options, clusterId),
     readPolicy: (clusterId) => readPolicy(options, clusterId),
   });
   return {

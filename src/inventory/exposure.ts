@@ -78,7 +78,7 @@ export function checkExposure(copy: ObservedTemplate, context: ExposureContext):
     { ...source, sourceClusterId: rows.get(source.vmid)?.sourceClusterId },
     policyRules,
   );
-  return guests.listExcess(copy, original).length > 0 ? exposed : undefined;
+  return guests.listExcess(copy, original).some(({ isEmptyGroup }) => !isEmptyGroup) ? exposed : undefined;
 }
 
 /** Returns the original from which a replica can be made again, as far as the scan knows. */

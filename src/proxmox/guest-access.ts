@@ -6,7 +6,14 @@
 import { getAccountUser } from '../domain/account.ts';
 import { digest } from '../lib/digest.ts';
 import type { ProxmoxClient } from './client.ts';
-import { listAcl, listRoles, listUsers, type AclEntry, type Permissions } from './endpoints/access.ts';
+import {
+  listAcl,
+  listRoles,
+  listUsers,
+  type AclEntry,
+  type Permissions,
+  type User,
+} from './endpoints/access.ts';
 import { isProxmoxError } from './errors.ts';
 import { newGuestPath, requiredTo } from './privileges.ts';
 
@@ -17,8 +24,6 @@ interface AccessRules {
   /** The user or token with which Template Hub logs in. */
   ownAccount?: string;
 }
-
-type User = Awaited<ReturnType<typeof listUsers>>[number];
 
 /** What the permissions on a guest depend on. A planned guest has no VMID. */
 export interface GuestLocation {
@@ -31,6 +36,15 @@ export interface HeldPrivilege {
   account: string;
   privilege: string;
   entry: AclEntry;
+  /** Whether `account` stands for the future members of a group that has none. */
+  isEmptyGroup: boolean;
+}
+
+/** A user, a token or an empty group. */
+export interface Account {
+  readonly id: string;
+  /** Whether it is disabled or has expired. */
+  readonly isClosed: boolean;
 }
 
 export interface GuestAccess {
@@ -38,11 +52,17 @@ export interface GuestAccess {
   readonly digest: string;
   /**
    * Lists what the accounts that may not clone `other` may do with `guest`, but not with `other`. Template Hub's own
-   * account is omitted: if it loses a privilege on an original, the copies that it has made are no leak.
+   * account is omitted: if it loses a privilege on an original, the copies that it has made are no leak. So are closed
+   * accounts, which can do nothing.
    */
   listExcess(guest: GuestLocation, other: GuestLocation): readonly HeldPrivilege[];
-  /** Lists the users and tokens that may create, convert and delete `guest`, but not every guest. */
-  listLimitedAccounts(guest: GuestLocation): readonly string[];
+  /**
+   * Lists the accounts that may create, convert and delete `guest`, but not `other`, which by default is any guest
+   * without a pool. Closed accounts are included, because their guests outlast them.
+   */
+  listLimitedAccounts(guest: GuestLocation, other?: GuestLocation): readonly Account[];
+  /** The VMIDs that have ACL entries. Proxmox accepts entries for a VMID that no guest has. */
+  readonly vmidsWithEntries: ReadonlySet<number>;
   /**
    * Lists the pools whose guests `account` can see, but not the pool itself. `<pool>/*` stands for nested pools.
    *
@@ -78,6 +98,10 @@ export async function readGuestAccess(
 
 export function createGuestAccess({ entries, roles, users, ownAccount }: AccessRules): GuestAccess {
   const byPath = Map.groupBy(entries, ({ path }) => path);
+  const emptyGroups = listEmptyGroups(entries, users);
+  const holders = [...users, ...emptyGroups];
+  const emptyGroupIds = new Set(emptyGroups.map(({ id }) => id));
+  const closed = new Set(users.flatMap((user) => user.closed ?? []));
   const byRole = new Map(
     roles.map(({ id, privileges }) => [id, privileges.filter((name) => name.startsWith('VM.'))]),
   );
@@ -89,8 +113,9 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
   const listGranted = (account: string, groups: readonly string[], guest: GuestLocation) => {
     const effective = toPaths(guest).flatMap((path) => findEffective(byPath, { id: account, groups }, path));
     if (effective.some(({ role }) => role === 'NoAccess')) return [];
+    const isEmptyGroup = emptyGroupIds.has(account);
     return effective.flatMap((entry) =>
-      (byRole.get(entry.role) ?? []).map((privilege) => ({ account, privilege, entry })),
+      (byRole.get(entry.role) ?? []).map((privilege) => ({ account, privilege, entry, isEmptyGroup })),
     );
   };
   // A token is limited by its user. The ACL does not apply to root.
@@ -103,7 +128,8 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
   const ownAccounts = ownAccount === undefined ? [] : [ownAccount, getAccountUser(ownAccount)];
   // A plan repeats each comparison for every node, and a realm can have thousands of users.
   const cache = new Map<string, HeldPrivilege[]>();
-  const limitedCache = new Map<string, string[]>();
+  const toKey = (...guests: GuestLocation[]) => JSON.stringify(guests.map(toPaths));
+  const limitedCache = new Map<string, Account[]>();
   const listAllocating = (user: User, guest: GuestLocation) =>
     new Set(
       listHeld(user, guest).flatMap(({ account, privilege }) =>
@@ -113,9 +139,16 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
   return {
     // Proxmox lists them in varying order.
     digest: digest([entries, roles, users].map((list) => list.map(digest).sort())),
-    listLimitedAccounts: (guest) =>
-      limitedCache.getOrInsertComputed(toPaths(guest).join(' '), () =>
-        users.flatMap((user) => [...listAllocating(user, guest).difference(listAllocating(user, {}))]),
+    vmidsWithEntries: new Set(
+      [...byPath.keys()]
+        .filter((path) => /^\/vms\/\d+$/.test(path))
+        .map((path) => Number(path.slice('/vms/'.length))),
+    ),
+    listLimitedAccounts: (guest, other = {}) =>
+      limitedCache.getOrInsertComputed(toKey(guest, other), () =>
+        holders
+          .flatMap((user) => [...listAllocating(user, guest).difference(listAllocating(user, other))])
+          .map((id) => ({ id, isClosed: closed.has(id) })),
       ),
     listHiddenPools(account, held) {
       const user = users.find(({ id }) => id === getAccountUser(account));
@@ -125,15 +158,24 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
         holds(listHeld(user, { pool }), id, requiredTo.readGuests),
       );
     },
-    listExcess(guest, other) {
-      const key = JSON.stringify([guest, other].map(toPaths));
-      return cache.getOrInsertComputed(key, () =>
-        users
+    listExcess: (guest, other) =>
+      cache.getOrInsertComputed(toKey(guest, other), () =>
+        holders
           .flatMap((user) => subtract(listHeld(user, guest), listHeld(user, other)))
-          .filter(({ account }) => !ownAccounts.includes(account)),
-      );
-    },
+          .filter(({ account }) => !ownAccounts.includes(account) && !closed.has(account)),
+      ),
   };
+}
+
+/** Describes each group that has entries but no members as a user who is only in that group. */
+function listEmptyGroups(entries: readonly AclEntry[], users: readonly User[]): User[] {
+  const groups = new Set(entries.flatMap(({ type, id }) => (type === 'group' ? id : [])));
+  const empty = groups.difference(new Set(users.flatMap((user) => user.groups)));
+  return [...empty].map((group) => ({
+    id: `the empty group ${group}`,
+    groups: [group],
+    separatedTokens: [],
+  }));
 }
 
 /** Proxmox reports the caller's permissions on /pool and on each path of the ACL (`get_effective_permissions`). */

@@ -40,6 +40,7 @@ const features: OptionalFeatures = {
     createRevokedCloneTracker: () => nothing,
     loadFamilyLookup: findsNothing,
     readGateFamilies: none,
+    readNewestVmids: () => Promise.resolve(new Set()),
     listOriginalRemovals: none,
     authorizeOriginalRemoval: absent,
     auditOriginalRemoved: nothing,

@@ -8,6 +8,7 @@ const roles = [
 ];
 const users = [
   { id: 'ann@pve', groups: ['staff'], separatedTokens: ['ann@pve!ci'] },
+  { id: 'left@pve', groups: [], separatedTokens: [], closed: ['left@pve'] },
   { id: 'root@pam', groups: [], separatedTokens: ['root@pam!ci'] },
 ];
 
@@ -43,7 +44,29 @@ test.each([
   ['/pool/lab/a root@pam!ci Admin', ['root@pam!ci']],
   ['/pool/lab/a root@pam!unseparated Admin, /pool/lab/a root@pam Admin', []],
 ])('with the ACL "%s", the limited accounts of a guest in a nested pool are %j', (acl, accounts) => {
-  expect(toAccess(acl).listLimitedAccounts({ vmid: 100, pool: 'lab/a' })).toEqual(accounts);
+  const limited = toAccess(acl).listLimitedAccounts({ vmid: 100, pool: 'lab/a' });
+  expect(limited.map(({ id }) => id)).toEqual(accounts);
+});
+
+test('an account that is denied a pool is limited beside its guests', () => {
+  const access = toAccess('/vms staff Admin, /pool/golden staff NoAccess');
+  expect(access.listLimitedAccounts({ vmid: 100 })).toEqual([]);
+  expect(access.listLimitedAccounts({ vmid: 100 }, { pool: 'golden' })).toMatchObject([{ id: 'ann@pve' }]);
+});
+
+test('a closed account is limited, but nothing is exposed to it', () => {
+  const access = toAccess('/pool/lab left@pve Admin');
+  expect(access.listLimitedAccounts({ pool: 'lab' })).toEqual([{ id: 'left@pve', isClosed: true }]);
+  expect(access.listExcess({ pool: 'lab' }, {})).toEqual([]);
+});
+
+test('a group without members counts like a user who is only in that group', () => {
+  const access = toAccess('/pool/lab builders Admin');
+  expect(access.listLimitedAccounts({ pool: 'lab' })).toHaveLength(1);
+  expect(access.listExcess({ pool: 'lab' }, {})).toMatchObject([
+    { isEmptyGroup: true },
+    { isEmptyGroup: true },
+  ]);
 });
 
 test.each([

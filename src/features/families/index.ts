@@ -42,6 +42,7 @@ export {
   loadFamilyLookup,
   parseFamilyWarnings,
   readFamilies,
+  readNewestVmids,
   readSpecsWithSource,
 } from './repository.ts';
 export { createFamilyService, type FamilyService } from './service.ts';

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import type { Family, FamilyChannel, FamilyVersion, Integrity, Prisma } from '../../../prisma/types.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
+import { isRevoked } from '../../inventory/revocations.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -18,7 +19,7 @@ import { FamilyError } from './errors.ts';
 import type { DetachedReplica } from './plan/builds.ts';
 import type { BuildOriginal } from './plan/claims.ts';
 import { createAssigner } from './plan/membership.ts';
-import { isValidVersion, type VersionFacts } from './plan/versions.ts';
+import { compareVersions, isValidVersion, type VersionFacts } from './plan/versions.ts';
 import { hasRetention, parseStoredFamily, type FamilySpec } from './spec.ts';
 
 export interface FamilyContext {
@@ -142,6 +143,25 @@ export async function loadFamilyLookup(
     const isDated = spec.version.from === 'CREATED';
     return { family: spec.name, version: isDated ? undefined : version, hasRetention: hasRetention(spec) };
   };
+}
+
+/** Returns the VMIDs of the originals of each family's newest version in a cluster. Revoked versions do not count. */
+export async function readNewestVmids(
+  { store, clock }: FamilyContext,
+  clusterId: string,
+): Promise<Set<number>> {
+  const originals = await store.prisma.template.findMany({
+    where: { clusterId, state: { not: 'MISSING' }, versionId: { not: null }, ...whereActsAsOriginal },
+    select: { vmid: true, versionId: true },
+  });
+  const byVersion = Map.groupBy(originals, ({ versionId }) => versionId);
+  const newest = (await readFamilies(store.prisma)).flatMap(({ spec, versions }) =>
+    versions
+      .filter((version) => byVersion.has(version.id) && !isRevoked(version, clock.now()))
+      .sort((a, b) => compareVersions(spec.version.order, a.name, b.name))
+      .slice(-1),
+  );
+  return new Set(newest.flatMap(({ id }) => byVersion.get(id) ?? []).map(({ vmid }) => vmid));
 }
 
 /** An original, or a link copy, which acts as the original in its cluster. */

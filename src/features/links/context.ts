@@ -21,6 +21,7 @@ export interface LinksOptions {
   /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
   connect(link: Link, entry: NodeEndpoint): ProxmoxClient;
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  readNewestVmids(clusterId: string): Promise<ReadonlySet<number>>;
   readPolicy(clusterId: string): Promise<ReplicationPolicy>;
   readonly store: Store;
   readonly clock: Clock;

@@ -11,6 +11,7 @@ export interface TrustSourceOptions {
   readonly clock: Clock;
   readonly links: readonly { readonly to: string; readonly token: { reveal(): string } }[];
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  readNewestVmids(clusterId: string): Promise<ReadonlySet<number>>;
 }
 
 export function createTrustSources(options: TrustSourceOptions, clusterId: string): TrustSources {
@@ -20,6 +21,7 @@ export function createTrustSources(options: TrustSourceOptions, clusterId: strin
   return {
     linkAccounts: tokens.map(formatTokenId),
     loadFamilyLookup: () => options.loadFamilyLookup(clusterId),
+    readNewestVmids: () => options.readNewestVmids(clusterId),
     readYieldingVmids: async () => {
       const { sharedNames = [] } = (await readClusterEvaluation(options, clusterId)) ?? {};
       const yielding = sharedNames

@@ -1,4 +1,4 @@
-/** Reports the originals that a cluster without a trust rule does not trust, or cannot judge yet. */
+/** Reports the originals that a cluster without a trust rule does not trust, cannot judge yet, or trusts only as they are. */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { getProxmoxName } from '../../inventory/assigned-name.ts';
@@ -8,6 +8,8 @@ import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import {
   adoptableStates,
+  closedAccountNote,
+  isInService,
   obstacleReasons,
   readVerdict,
   type Obstacle,
@@ -16,7 +18,7 @@ import { requiredTo } from '../../proxmox/privileges.ts';
 import type { Database } from '../../store/database.ts';
 import { loadFamilyLookup } from '../families/index.ts';
 import { createScanRemedy } from './causes.ts';
-import { formatGuest, type ProblemSource } from './problem.ts';
+import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { createRenameStep } from './template-remedies.ts';
 
 const subject = 'templates';
@@ -26,7 +28,7 @@ export const readUntrustedOriginals: ProblemSource = async ({ prisma }, clusterI
     where: {
       clusterId: { in: clusterIds },
       state: { not: 'MISSING' },
-      trustVerdict: { in: [...adoptableStates] },
+      OR: [{ trustVerdict: { in: [...adoptableStates] } }, { trustFacts: { contains: 'isMoved' } }],
     },
     orderBy: { vmid: 'asc' },
   });
@@ -35,7 +37,7 @@ export const readUntrustedOriginals: ProblemSource = async ({ prisma }, clusterI
     const { refused = [], others = [] } = Object.groupBy(originals, ({ integrity }) =>
       integrity === 'UNTRUSTED' ? 'refused' : 'others',
     );
-    problems.push(...describeUnjudged(clusterId, others));
+    problems.push(...describeUnjudged(clusterId, others), ...others.flatMap(describeMoved));
     if (refused.length === 0) continue;
     const hasTrustedName = await loadNameCheck(prisma, clusterId);
     problems.push(...refused.map((row) => describeRefused(row, hasTrustedName(row))));
@@ -74,7 +76,7 @@ function createNameCheck(rows: readonly TemplateRow[], findFamily: FamilyLookup)
 }
 
 function describeRefused(row: TemplateRow, hasTrustedName: boolean): Problem {
-  const obstacle = readVerdict(row)?.obstacle;
+  const { obstacle, account, isClosed } = readVerdict(row) ?? {};
   const guest = formatGuest(row);
   const common = {
     kind: 'UNVERIFIED',
@@ -89,7 +91,9 @@ function describeRefused(row: TemplateRow, hasTrustedName: boolean): Problem {
       summary: `${guest} is not used yet. Template Hub cannot tell who may change it, because ${obstacleReasons[obstacle]}`,
       remedies: [suggestForObstacle(row.clusterId ?? '', obstacle), suggestAdoption(row)],
     });
-  const reason = 'an account that is limited to some guests could change it';
+  const reason = isClosed
+    ? `the closed account ${account}, which is limited to some guests, could have changed it`
+    : 'an account that is limited to some guests could change it';
   if (!hasTrustedName)
     return createProblem(row, {
       ...common,
@@ -121,6 +125,31 @@ function suggestAdoption({ clusterId, vmid, pool }: TemplateRow): Remedy {
     caution: `Template ${vmid} is then used and copied under its name${rebuilds}`,
     steps: [mutationStep('adoptTemplate', { clusterId: clusterId ?? '', vmid })],
   };
+}
+
+/** Announces that a rebuild would be untrusted in the pool that a template has joined. */
+function describeMoved(row: TemplateRow): Problem[] {
+  const verdict = readVerdict(row);
+  if (!verdict?.isMoved || verdict.account === undefined || !isInService(verdict)) return [];
+  const { clusterId, vmid, name, pool } = row;
+  const summary = `${formatGuest(row)} stays in service, but a rebuild in pool ${pool} would be untrusted, because ${verdict.account} could have made it`;
+  const problem = createProblem(row, {
+    kind: 'UNVERIFIED',
+    code: 'POOL_UNTRUSTED',
+    severity: 'INFO',
+    subject,
+    title: 'Rebuilds in its pool are untrusted',
+    summary,
+    message: addSentence(summary, verdict.isClosed && closedAccountNote),
+    remedies: [
+      {
+        label: 'If you rebuild it in that pool, adopt it',
+        caution: `Whoever can create guests in pool ${pool} can then replace ${name}`,
+        steps: [mutationStep('adoptTemplate', { clusterId: clusterId ?? '', vmid })],
+      },
+    ],
+  });
+  return [problem];
 }
 
 /** Reports the templates that lack a verdict, although that is not what keeps any of them out of service. */

@@ -1,4 +1,4 @@
-/** Describes a cluster's scan and rows in the terms of `rules.ts`. Everything here is pure. */
+/** Describes a cluster's scan and rows in the terms of `input.ts`. Everything here is pure. */
 import { actsAsOriginal, getTemplateRole } from '../../domain/template-role.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { hasYieldedName } from '../assigned-name.ts';
@@ -8,7 +8,7 @@ import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { evidenceColumns } from '../proof/rules.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
-import type { RecordedOriginal, ScannedOriginal, TrustInput } from './rules.ts';
+import type { RecordedOriginal, ScannedOriginal, TrustInput } from './input.ts';
 import { readVerdict, type Verdict } from './verdict.ts';
 
 export const trustColumns = {
@@ -29,7 +29,7 @@ export interface StoredFacts {
   readonly rows: readonly TrustRow[];
   /** See `readBuiltIds`. */
   readonly built: ReadonlySet<string>;
-  /** The VMIDs of the originals whose name means another template. Needed only for `isAwaitingVerdict` rows. */
+  /** See `TrustInput.yielding`. Needed only for `isAwaitingVerdict` rows. */
   readonly yielding?: ReadonlySet<number>;
 }
 
@@ -44,7 +44,13 @@ export function describeTrust(
   { at, templates }: ClusterObservation,
   { rows, built, yielding }: StoredFacts,
 ): TrustInput {
-  const records = new Map(rows.filter(actsAsOriginal).map((row) => [row, toRecord(row, yielding)]));
+  const orphans = rows.filter((row) => getTemplateRole(row) === 'replica' && row.state === 'ORPHANED');
+  const lostVmids = new Set(orphans.map(({ sourceVmid }) => sourceVmid));
+  const records = new Map(
+    rows
+      .filter(actsAsOriginal)
+      .map((row) => [row, { ...toRecord(row, yielding), hasOrphans: lostVmids.has(row.vmid) }]),
+  );
   const rowsByVmid = indexRows(rows);
   const builtAt = new Map(templates.map(({ vmid, details }) => [vmid, details?.builtAt]));
   const isRowReused = ({ name, details }: ObservedTemplate, row: TrustRow) =>
@@ -109,8 +115,8 @@ function wasInService({ integrity }: TrustRow): boolean {
 
 function toRecord(row: TrustRow, yielding: StoredFacts['yielding']): RecordedOriginal {
   const { vmid, name } = row;
-  // A link copy is in the policy's pool, which says nothing about who maintains its original.
-  const pool = row.sourceClusterId === null ? (row.pool ?? undefined) : undefined;
+  const isLinkCopy = row.sourceClusterId !== null;
+  const pool = isLinkCopy ? undefined : (row.pool ?? undefined);
   const holdsName = wasInService(row) && !yielding?.has(vmid);
   return {
     vmid,
@@ -118,6 +124,7 @@ function toRecord(row: TrustRow, yielding: StoredFacts['yielding']): RecordedOri
     kind: fromRowKind(row.kind),
     tags: splitNames(row.tags),
     pool,
+    linkPool: isLinkCopy ? (row.pool ?? undefined) : undefined,
     verdict: readVerdict(row) ?? (holdsName ? { state: 'INHERITED', pool } : undefined),
     wasInService: wasInService(row),
     missingSince: row.missingSince?.getTime(),

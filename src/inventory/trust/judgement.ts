@@ -11,16 +11,19 @@ import {
   type StoredFacts,
   type TrustRow,
 } from './facts.ts';
+import type { TrustInput } from './input.ts';
 import type { PermissionReader } from './permissions.ts';
-import { isSettled, judgeOriginals, type TrustInput } from './rules.ts';
+import { isSettled, judgeOriginals } from './rules.ts';
 
 /** What the features contribute to the verdicts in one cluster. */
 export interface TrustSources {
   /** The IDs of the tokens with which links reach the cluster. */
   readonly linkAccounts: readonly string[];
   loadFamilyLookup(): Promise<FamilyLookup>;
-  /** See `StoredFacts.yielding`. */
+  /** See `TrustInput.yielding`. */
   readYieldingVmids(): Promise<ReadonlySet<number>>;
+  /** See `TrustInput.newest`. */
+  readNewestVmids(): Promise<ReadonlySet<number>>;
 }
 
 interface JudgementContext extends Pick<StoredFacts, 'rows' | 'built'> {
@@ -51,7 +54,7 @@ export async function addVerdicts(
   const known = judgeOriginals(input);
   const verdicts =
     known.size < input.originals.length
-      ? judgeOriginals(input, (await readPermissions()).permissions)
+      ? judgeOriginals(await addRanks(input, sources), (await readPermissions()).permissions)
       : known;
   const recorded = listRecordedVerdicts(rows);
   const templates = observation.templates.map((template) => ({
@@ -59,6 +62,11 @@ export async function addVerdicts(
     verdict: (template.isRead ? verdicts : recorded).get(template.vmid),
   }));
   return { ...observation, templates };
+}
+
+async function addRanks(input: TrustInput, sources: TrustSources | undefined): Promise<TrustInput> {
+  if (sources === undefined || input.records.length === 0) return input;
+  return { ...input, yielding: await sources.readYieldingVmids(), newest: await sources.readNewestVmids() };
 }
 
 async function addFamilies(input: TrustInput, sources: TrustSources | undefined): Promise<TrustInput> {

@@ -40,14 +40,14 @@ async function readPermissions({
   const own = new Set(
     [account, ...(trustSources?.linkAccounts ?? [])].flatMap((id) => [id, getAccountUser(id)]),
   );
-  const listOthers: typeof access.listLimitedAccounts = (guest) =>
-    access.listLimitedAccounts(guest).filter((id) => !own.has(id));
+  const listOthers: typeof access.listLimitedAccounts = (guest, holder) =>
+    access.listLimitedAccounts(guest, holder).filter(({ id }) => !own.has(id));
   // Proxmox lists the members of a hidden pool as being in no pool.
   const hidesTenants = access
     .listHiddenPools(account, held ?? {})
     .some((pool) => listOthers({ pool }).length > 0);
-  const permissions: Permissions = (guest) => {
-    const accounts = listOthers(guest);
+  const permissions: Permissions = (guest, holder) => {
+    const accounts = listOthers(guest, holder);
     return accounts.length === 0 && guest.pool === undefined && hidesTenants ? 'pool-hidden' : accounts;
   };
   return { permissions };

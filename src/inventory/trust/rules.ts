@@ -1,83 +1,49 @@
 /**
  * Decides whom a cluster without a trust rule trusts. The owner of a guest chooses its name, so an original is trusted
- * only if no limited account could have made it: one that may change this guest, but not every guest. Everything here is
- * pure. The first matching row applies.
+ * only if no limited account could have made it: one that may change this guest, but not every guest, or not the
+ * template whose name or family it takes (`listHolders`). Everything here is pure. The first matching row applies.
  *
  * | The original                                                   | Verdict                                 |
  * | -------------------------------------------------------------- | --------------------------------------- |
  * | Was built, recovered or imported by Template Hub               | ACCEPTED                                |
  * | Has a verdict that still applies (`findStandingVerdict`)       | That one, unless `reviewRename` ends it |
  * | Is unknown to the database, but its replicas are in service    | INHERITED                               |
- * | Continues a trusted name or family in the same pool            | INHERITED                               |
+ * | Continues a name or family in a pool that has trust for it     | INHERITED                               |
  * | Can be changed by no limited account                           | TRUSTED                                 |
  * | Can be changed by a limited account                            | UNTRUSTED                               |
  * | Has unreadable permissions, and would take no name that is used | PROVISIONAL                             |
  * | Has unreadable permissions                                     | HELD                                    |
  *
- * The last four rows need the permissions, which `judgeOriginals` asks for only then.
+ * The last four rows need the permissions, and so does an original in a pool that has no trust for its name.
  */
-import type { GuestLocation } from '../../proxmox/guest-access.ts';
-import { shareFamily, type FamilyLookup } from '../lineage/successors.ts';
-import { isWaitingSince } from '../waiting-period.ts';
-import { isInService, type Obstacle, type Predecessor, type Verdict } from './verdict.ts';
-
-/** What relates one original to another. */
-export interface Identity extends Omit<Predecessor, 'until'> {
-  readonly vmid: number;
-}
-
-/** An original or link copy as the database has it. */
-export interface RecordedOriginal extends Identity {
-  readonly verdict?: Verdict;
-  /** Whether it was neither untrusted nor unverified. */
-  readonly wasInService: boolean;
-  /** In epoch milliseconds. */
-  readonly missingSince?: number;
-}
-
-export interface ScannedOriginal extends Identity {
-  /** See `ObservedTemplate.isPoolUnknown`. The permissions of such a guest count as unreadable. */
-  readonly isPoolUnknown?: boolean;
-  /** The record with its VMID. */
-  readonly record?: RecordedOriginal;
-  /** What that record describes. SAME_GUEST has other disks now, or was no template for a while. */
-  readonly continuity: 'SAME_BUILD' | 'SAME_GUEST' | 'OTHER_GUEST';
-  /** Whether Template Hub has built, recovered or imported it, or a signed marker shows its adoption. */
-  readonly isOwn: boolean;
-  /** Whether proven replicas of this build are in service. They outlast the loss of the database. */
-  readonly hasReplicas: boolean;
-  /** Whether it is out of service anyway, because it claims to be a copy. */
-  readonly isUnverified: boolean;
-}
-
-export interface TrustInput {
-  /** The start of the scan, in epoch milliseconds. */
-  readonly at: number;
-  readonly originals: readonly ScannedOriginal[];
-  /** Includes the records of deleted originals. */
-  readonly records: readonly RecordedOriginal[];
-  /** The names of the copies that are in service. */
-  readonly copyNames: ReadonlySet<string>;
-  readonly findFamily?: FamilyLookup;
-}
+import type { Account, GuestLocation } from '../../proxmox/guest-access.ts';
+import type { ScannedOriginal, TrustInput } from './input.ts';
+import {
+  areRelated,
+  continuesTrusted,
+  hasPoolTrust,
+  hasServedBefore,
+  isInSamePool,
+  isRenamed,
+  listGainedRelatives,
+  listHolders,
+  listPeers,
+  listPredecessors,
+  listRelatives,
+  type TrustContext,
+} from './peers.ts';
+import { isInService, type Obstacle, type Verdict } from './verdict.ts';
 
 /** The limited accounts that can change a guest, or the reason why they are unknown. */
-export type Finding = readonly string[] | Obstacle;
+export type Finding = readonly Account[] | Obstacle;
 
-export type Permissions = (guest: GuestLocation) => Finding;
-
-/** An original that is or was in service. */
-interface Peer extends Identity, Predecessor {
-  readonly isProvisional: boolean;
-}
-
-interface Context extends TrustInput {
-  readonly peers: readonly Peer[];
-}
+/** With `holder`, the accounts are those that can change `guest` but not `holder`. */
+export type Permissions = (guest: GuestLocation, holder?: GuestLocation) => Finding;
 
 /** Returns whether an original keeps its verdict, whatever the other originals and the families are. */
 export function isSettled(original: ScannedOriginal): boolean {
-  return findStandingVerdict(original) !== undefined && !isRenamed(original);
+  const standing = findStandingVerdict(original);
+  return standing !== undefined && !isRenamed(original) && !standing.isMoved;
 }
 
 /**
@@ -88,9 +54,7 @@ export function judgeOriginals(input: TrustInput, permissions?: Permissions): Ma
   const context = { ...input, peers: listPeers(input) };
   const verdicts = new Map<number, Verdict>();
   for (const original of input.originals) {
-    const verdict =
-      judgeByHistory(original, context) ??
-      (permissions && judgeByPermissions(original, context, permissions));
+    const verdict = judge(original, context, permissions);
     if (verdict)
       verdicts.set(original.vmid, {
         ...verdict,
@@ -100,56 +64,138 @@ export function judgeOriginals(input: TrustInput, permissions?: Permissions): Ma
   return verdicts;
 }
 
-function judgeByHistory(original: ScannedOriginal, context: Context): Verdict | undefined {
-  const { pool } = original;
-  if (original.isOwn) return { state: 'ACCEPTED' };
+function judge(
+  original: ScannedOriginal,
+  context: TrustContext,
+  permissions?: Permissions,
+): Verdict | undefined {
   const standing = findStandingVerdict(original);
-  if (standing) return reviewRename(original, standing, context);
-  const isInherited =
-    hasServedBefore(original) || continuesTrusted(original, listRelatives(original, context), context.at);
-  return isInherited ? { state: 'INHERITED', pool } : undefined;
+  if (original.isOwn && !standing?.isMoved) return { state: 'ACCEPTED' };
+  if (standing) {
+    const verdict = reviewRename(original, standing, { context, permissions });
+    return verdict && reviewMove(original, verdict, { context, permissions });
+  }
+  if (hasServedBefore(original) || continuesTrusted(original, listRelatives(original, context), context.at))
+    return { state: 'INHERITED', pool: original.pool };
+  return permissions && judgeByPermissions(original, { context, permissions });
 }
 
 /**
- * A build is judged once, and again when it joins another pool. Leaving a pool changes nothing. An untrusted guest also
- * stays so with other disks, because its owner could change them and leave the pool between two scans.
+ * A build in service is judged once, and takes its verdict along to any pool. An untrusted one is judged again when it
+ * joins another pool. It stays untrusted without a pool and with other disks, because its owner could change them and
+ * leave the pool between two scans.
  */
-function findStandingVerdict({ record, continuity, pool }: ScannedOriginal): Verdict | undefined {
+function findStandingVerdict({
+  record,
+  continuity,
+  pool,
+  isPoolUnknown,
+}: ScannedOriginal): Verdict | undefined {
   const verdict = record?.verdict;
   if (verdict === undefined || verdict.obstacle !== undefined || continuity === 'OTHER_GUEST')
     return undefined;
-  if (continuity === 'SAME_GUEST' && verdict.state !== 'UNTRUSTED') return undefined;
-  const hasJoinedPool = pool !== undefined && pool !== verdict.pool;
-  return hasJoinedPool && verdict.state !== 'ACCEPTED' ? undefined : verdict;
+  if (verdict.state === 'UNTRUSTED') return pool === undefined || pool === verdict.pool ? verdict : undefined;
+  if (continuity === 'SAME_GUEST') return undefined;
+  if (isPoolUnknown || pool === record?.pool) return verdict;
+  const state = verdict.state === 'TRUSTED' && pool !== undefined ? 'INHERITED' : verdict.state;
+  return { state, pool: verdict.pool, isMoved: true };
 }
+
+interface Evidence {
+  readonly context: TrustContext;
+  readonly permissions: Permissions;
+}
+
+type PartialEvidence = Pick<Evidence, 'context'> & Partial<Evidence>;
 
 /**
- * A rename can make a template the successor of another. An untrusted one then counts as a rebuild. One that is trusted
- * despite its permissions is judged again, or its owner could turn the trust in one name into trust in any name.
+ * A rename can make a template the successor of another. An untrusted one then counts as a rebuild. One in service is
+ * judged again, or its owner could turn the trust in one name into trust in any name. So is one that was refused only
+ * for its name.
  */
-function reviewRename(original: ScannedOriginal, verdict: Verdict, context: Context): Verdict | undefined {
+function reviewRename(
+  original: ScannedOriginal,
+  verdict: Verdict,
+  { context, permissions }: PartialEvidence,
+): Verdict | undefined {
   const gained = listGainedRelatives(original, context);
-  if (gained.length === 0 || verdict.state === 'TRUSTED') return verdict;
-  const isSuccessor = continuesTrusted(original, gained, context.at);
-  if (verdict.state === 'UNTRUSTED')
-    return isSuccessor ? { state: 'INHERITED', pool: original.pool } : verdict;
-  return isSuccessor ? verdict : undefined;
+  if (continuesTrusted(original, gained, context.at))
+    return isInService(verdict) ? verdict : { state: 'INHERITED', pool: original.pool };
+  const isDue = isInService(verdict)
+    ? gained.length > 0
+    : verdict.holder !== undefined && isRenamed(original);
+  if (!isDue) return verdict;
+  const next =
+    permissions && judgeByPermissions(original, { context, permissions }, verdict.state === 'TRUSTED');
+  // Template Hub's own template would otherwise be accepted again by the next scan.
+  return next && (isInService(next) ? next : { ...next, isMoved: verdict.isMoved });
 }
 
-function judgeByPermissions(original: ScannedOriginal, context: Context, permissions: Permissions): Verdict {
-  const { vmid, record, continuity } = original;
-  // Leaving a pool must not help, not even before the first verdict.
-  const leftPool = continuity === 'OTHER_GUEST' ? undefined : (record?.verdict?.pool ?? record?.pool);
-  const pool = original.pool ?? leftPool;
-  const finding = original.isPoolUnknown ? 'unavailable' : permissions({ vmid, pool });
-  if (typeof finding === 'string')
-    return { state: mayServeMeanwhile(original, context) ? 'PROVISIONAL' : 'HELD', pool, obstacle: finding };
-  const [account] = finding;
-  return account === undefined ? { state: 'TRUSTED', pool } : { state: 'UNTRUSTED', pool, account };
+/** Ends `isMoved` if the present pool has trust for the name, and otherwise notes a limited account that manages it. */
+function reviewMove(
+  original: ScannedOriginal,
+  verdict: Verdict,
+  { context, permissions }: PartialEvidence,
+): Verdict | undefined {
+  const { pool } = original;
+  const { state, isMoved } = verdict;
+  if (!isMoved || !isInService(verdict) || pool === undefined) return verdict;
+  if (hasPoolTrust(original, context)) return { state, pool };
+  if (!permissions) return undefined;
+  const finding = permissions({ pool });
+  return typeof finding === 'string'
+    ? verdict
+    : { state, pool: verdict.pool, isMoved, ...nameAccount(finding) };
+}
+
+/** @param wasCleared - Whether no limited account could change this build when it was made. */
+function judgeByPermissions(original: ScannedOriginal, evidence: Evidence, wasCleared = false): Verdict {
+  const { context, permissions } = evidence;
+  const guest = locate(original);
+  const { pool } = guest;
+  // An undefined holder stands for every guest.
+  const holders = [...(wasCleared ? [] : [undefined]), ...findHolders(original, evidence)];
+  for (const holder of holders) {
+    const finding = original.isPoolUnknown ? 'unavailable' : permissions(guest, holder);
+    if (typeof finding === 'string')
+      return {
+        state: mayServeMeanwhile(original, context) ? 'PROVISIONAL' : 'HELD',
+        pool,
+        obstacle: finding,
+      };
+    if (finding.length > 0)
+      return { state: 'UNTRUSTED', pool, holder: holder?.vmid, ...nameAccount(finding) };
+  }
+  return { state: 'TRUSTED', pool };
+}
+
+/** Leaving a pool must not help: not with other disks, and not before the first verdict. */
+function locate({ vmid, pool, record, continuity }: ScannedOriginal): GuestLocation {
+  if (pool !== undefined || continuity === 'OTHER_GUEST') return { vmid, pool };
+  const verdict = record?.verdict;
+  const isCleared = verdict && isInService(verdict) && verdict.obstacle === undefined;
+  return { vmid, pool: record?.pool ?? (isCleared ? undefined : verdict?.pool) };
+}
+
+/** If nobody had the name or family before this scan, as in the first one, the newcomers are held against each other. */
+function findHolders(original: ScannedOriginal, { context, permissions }: Evidence): GuestLocation[] {
+  const holders = listHolders(original, context);
+  if (holders.length > 0) return holders;
+  return context.originals
+    .filter((other) => other !== original && !other.isUnverified && areRelated(original, other, context))
+    .filter((other) => findStandingVerdict(other) === undefined)
+    .map(locate)
+    .filter((guest) => permissions(guest).length === 0);
+}
+
+/** Prefers an account that can log in. */
+function nameAccount(accounts: readonly Account[]): Pick<Verdict, 'account' | 'isClosed'> {
+  const account = accounts.find(({ isClosed }) => !isClosed) ?? accounts[0];
+  return { account: account?.id, isClosed: account?.isClosed || undefined };
 }
 
 /** Returns whether an original without a verdict takes no name from another template. */
-function mayServeMeanwhile(original: ScannedOriginal, context: Context): boolean {
+function mayServeMeanwhile(original: ScannedOriginal, context: TrustContext): boolean {
   const { record, continuity } = original;
   if (record?.verdict && continuity !== 'OTHER_GUEST') {
     if (!isInService(record.verdict)) return false;
@@ -161,84 +207,4 @@ function mayServeMeanwhile(original: ScannedOriginal, context: Context): boolean
     (other) => other !== original && !other.isUnverified && areRelated(original, other, context),
   );
   return relatives.length === 0 && !hasRival && !context.copyNames.has(original.name);
-}
-
-/**
- * Returns whether an original is the rebuild of a trusted one in its pool, or a new version beside trusted ones. A
- * relative that has been gone for longer than a rebuild takes counts only if no other pool has had the name since.
- */
-function continuesTrusted(original: Identity, relatives: readonly Peer[], at: number): boolean {
-  const trusted = relatives.filter(({ isProvisional }) => !isProvisional);
-  const isSuperseded = ({ pool, until }: Peer) =>
-    !isWaitingSince(until, at) && trusted.some((other) => other.pool !== pool && other.until > until);
-  return trusted.some((peer) => isInSamePool(original, peer) && !isSuperseded(peer));
-}
-
-/** Guests without a pool have no owner in common. */
-function isInSamePool(a: Identity, b: Identity): boolean {
-  return a.pool !== undefined && a.pool === b.pool && a.kind === b.kind;
-}
-
-function areRelated(a: Identity, b: Identity, { findFamily }: TrustInput): boolean {
-  return a.name === b.name || shareFamily(a, b, findFamily);
-}
-
-function listRelatives(original: Identity, context: Context): Peer[] {
-  return context.peers.filter((peer) => areRelated(original, peer, context));
-}
-
-/** Lists the other originals whose name or family a template shares only since it was renamed. */
-function listGainedRelatives(original: ScannedOriginal, context: Context): Peer[] {
-  const { record, vmid } = original;
-  if (!record || !isRenamed(original)) return [];
-  return listRelatives(original, context).filter(
-    (peer) => peer.vmid !== vmid && !areRelated(record, peer, context),
-  );
-}
-
-/** Tags count too, because a family can select by them. */
-function isRenamed({ name, tags, record }: ScannedOriginal): boolean {
-  return name !== record?.name || tags.toSorted().join() !== record.tags.toSorted().join();
-}
-
-function hasServedBefore({ record, hasReplicas }: ScannedOriginal): boolean {
-  return record === undefined && hasReplicas;
-}
-
-/** Lists the originals that were in service before this scan, and those whose trust needs no other original. */
-function listPeers({ at, originals, records }: TrustInput): Peer[] {
-  const recorded = records.flatMap(({ verdict, wasInService, missingSince = at, ...identity }): Peer[] => {
-    const earlier = (verdict?.predecessors ?? []).map((predecessor) => ({
-      ...predecessor,
-      vmid: identity.vmid,
-      isProvisional: false,
-    }));
-    if (!verdict || !wasInService) return earlier;
-    return [{ ...identity, until: missingSince, isProvisional: verdict.state === 'PROVISIONAL' }, ...earlier];
-  });
-  const proven = originals
-    .filter((original) => !original.isUnverified && (original.isOwn || hasServedBefore(original)))
-    .map(({ vmid, name, kind, tags, pool }) => ({ vmid, name, kind, tags, pool, until: at }));
-  return [...recorded, ...proven.map((peer) => ({ ...peer, isProvisional: false }))];
-}
-
-/** Enough for a VMID that a few builds pass through, as when a script always takes the next free one. */
-const maxPredecessors = 5;
-
-/** Returns `Verdict.predecessors`, with the record added if the row will no longer show that it was trusted. */
-function listPredecessors(
-  original: ScannedOriginal,
-  { state }: Verdict,
-  at: number,
-): readonly Predecessor[] | undefined {
-  const { record } = original;
-  if (!record?.verdict) return undefined;
-  const { name, kind, tags, pool, missingSince: until = at, verdict } = record;
-  const isLikeRecord = (other: Omit<Predecessor, 'until'>) =>
-    other.name === name && other.kind === kind && other.pool === pool;
-  const wasTrusted = record.wasInService && verdict.state !== 'PROVISIONAL';
-  const isContinued = isLikeRecord(original) && state !== 'PROVISIONAL' && isInService({ state });
-  if (!wasTrusted || isContinued) return verdict.predecessors;
-  const others = (verdict.predecessors ?? []).filter((other) => !isLikeRecord(other));
-  return [{ name, kind, tags, pool, until }, ...others].slice(0, maxPredecessors);
 }

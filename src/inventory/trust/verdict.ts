@@ -10,6 +10,7 @@ const predecessorSchema = z.object({
   kind: z.enum(['qemu', 'lxc']),
   tags: z.array(z.string()).readonly(),
   pool: z.string().optional(),
+  isMoved: z.boolean().optional(),
   /** When it was last in service, in epoch milliseconds. */
   until: z.number(),
 });
@@ -17,8 +18,14 @@ const predecessorSchema = z.object({
 const factsSchema = z.object({
   /** The pool in which the template was judged. It stays when the template leaves that pool. */
   pool: z.string().optional(),
-  /** UNTRUSTED: one of the limited accounts that could change the template. */
+  /** Set if it has joined or left a pool while in service. Its present pool then has no trust for its name. */
+  isMoved: z.boolean().optional(),
+  /** One of the limited accounts that could change an UNTRUSTED template, or that manage the pool of a moved one. */
   account: z.string().optional(),
+  /** Whether that account is disabled or has expired. */
+  isClosed: z.boolean().optional(),
+  /** UNTRUSTED only for its name or family: the VMID of the trusted template that `account` could not change. */
+  holder: z.int().optional(),
   /** PROVISIONAL and HELD: why there is no verdict yet. */
   obstacle: z.enum(['forbidden', 'pool-hidden', 'unavailable']).optional(),
   /**
@@ -56,8 +63,10 @@ export function toAcceptedColumns(row: VerdictColumns): VerdictColumns {
 /** The states that end with an administrator's decision or, except for UNTRUSTED, with readable permissions. */
 export const adoptableStates: readonly TrustVerdict[] = ['UNTRUSTED', 'PROVISIONAL', 'HELD'];
 
-export function isAdoptable({ trustVerdict }: Pick<VerdictColumns, 'trustVerdict'>): boolean {
-  return trustVerdict !== null && adoptableStates.includes(trustVerdict);
+/** Returns whether an adoption would add trust: in the template, or in the pool that it has moved to. */
+export function isAdoptable(row: VerdictColumns): boolean {
+  const verdict = readVerdict(row);
+  return verdict !== undefined && (verdict.isMoved || adoptableStates.includes(verdict.state));
 }
 
 /** Returns whether a template with this verdict is served and copied. */
@@ -82,8 +91,12 @@ export const obstacleReasons: Readonly<Record<Obstacle, string>> = {
 };
 
 /** Completes a sentence that begins with a template that is out of service, as in "Original 500 …". */
-export function explainVerdict({ account, obstacle }: Verdict): string {
+export function explainVerdict({ account = 'an account', isClosed, holder, obstacle }: Verdict): string {
   if (obstacle)
     return `waits until Template Hub can tell who may change it, because ${obstacleReasons[obstacle]}`;
-  return `could be changed by ${account ?? 'an account'}, who has ${requiredTo.createGuests} on it but not on /vms`;
+  const other = holder === undefined ? '/vms' : `template ${holder}, whose name or family it has`;
+  const reason = `could be changed by ${account}, who has ${requiredTo.createGuests} on it but not on ${other}`;
+  return isClosed ? `${reason}. ${closedAccountNote}` : reason;
 }
+
+export const closedAccountNote = 'That account is closed, but counts until its role is removed';

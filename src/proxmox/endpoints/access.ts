@@ -86,30 +86,49 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   return new Set(users.map(({ userid }) => userid));
 }
 
-const fullUsersResponse = sortedListOf(
-  z
-    .object({
-      userid: text,
-      groups: names,
-      tokens: maybe(z.array(z.object({ tokenid: text, privsep: maybe(flag) }))),
-    })
-    .transform(({ userid, groups, tokens = [] }) => ({
-      id: userid,
-      groups,
-      separatedTokens: tokens
-        .flatMap(({ tokenid, privsep = true }) => (privsep ? `${userid}!${tokenid}` : []))
-        .sort(),
-    })),
-  ({ id }) => id,
-);
-
-/** Lists the users that the caller may see, with their groups and their tokens that have privilege separation. */
-export function listUsers(client: ProxmoxClient, options?: CallOptions) {
-  return client.call(get('/access/users', fullUsersResponse, { parameters: { full: true }, ...options }));
-}
-
 /** `expire` is in epoch seconds, and 0 means never. */
 const expiring = z.object({ expire: maybe(integer) });
+
+const fullUsersResponse = sortedListOf(
+  expiring.extend({
+    userid: text,
+    enable: maybe(flag),
+    groups: names,
+    tokens: maybe(z.array(expiring.extend({ tokenid: text, privsep: maybe(flag) }))),
+  }),
+  ({ userid }) => userid,
+);
+
+export interface User {
+  readonly id: string;
+  readonly groups: readonly string[];
+  /** The IDs of its tokens that have privilege separation. */
+  readonly separatedTokens: readonly string[];
+  /** Of the user and those tokens, the IDs that cannot log in, because they are disabled or have expired. */
+  readonly closed?: readonly string[];
+}
+
+/**
+ * Lists the users that the caller may see.
+ *
+ * @see `check_user_enabled` and `verify_token` in pve-access-control, `src/PVE/AccessControl.pm`
+ */
+export async function listUsers(client: ProxmoxClient, options?: CallOptions): Promise<User[]> {
+  const users = await client.call(
+    get('/access/users', fullUsersResponse, { parameters: { full: true }, ...options }),
+  );
+  const hasExpired = ({ expire = 0 }: z.output<typeof expiring>) =>
+    expire > 0 && expire * 1000 < client.clock.now();
+  return users.map(({ userid: id, enable = true, groups, tokens = [], expire }) => {
+    const separated = tokens.filter(({ privsep = true }) => privsep);
+    const listIds = (list: typeof tokens) => list.map(({ tokenid }) => `${id}!${tokenid}`).sort();
+    const separatedTokens = listIds(separated);
+    const closed =
+      enable && !hasExpired({ expire }) ? listIds(separated.filter(hasExpired)) : [id, ...separatedTokens];
+    return { id, groups, separatedTokens, closed };
+  });
+}
+
 const expiryResponse = expiring.extend({ tokens: maybe(z.record(z.string(), expiring)) });
 
 /** Returns when a token or its user expires, or undefined if neither does. Requires Sys.Audit on /access/groups. */

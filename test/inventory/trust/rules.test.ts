@@ -1,12 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FamilyLookup } from '../../../src/inventory/lineage/successors.ts';
-import {
-  judgeOriginals,
-  type Finding,
-  type Permissions,
-  type RecordedOriginal,
-  type ScannedOriginal,
-} from '../../../src/inventory/trust/rules.ts';
+import type { RecordedOriginal, ScannedOriginal } from '../../../src/inventory/trust/input.ts';
+import { judgeOriginals, type Finding, type Permissions } from '../../../src/inventory/trust/rules.ts';
 import type { Verdict } from '../../../src/inventory/trust/verdict.ts';
 
 const at = 1_800_000_000_000;
@@ -16,9 +11,12 @@ const ubuntu = { vmid: 500, name: 'ubuntu', kind: 'qemu', tags: [], pool: 'packe
 const findFamily: FamilyLookup = ({ name }) =>
   name.startsWith('debian-') ? { family: 'debian', version: name, hasRetention: false } : undefined;
 
-/** A limited account can change the guests in `packer` and `tenant`, and guest 600. */
-const permissions: Permissions = ({ vmid, pool }) =>
-  pool === 'packer' || pool === 'tenant' || vmid === 600 ? ['ci@pve'] : [];
+/** One account can change the guests in `packer` and `tenant`, and guest 600. Another, all but those in `golden`. */
+const permissions: Permissions = ({ vmid, pool }, holder) => {
+  if (holder)
+    return holder.pool === 'golden' && pool !== 'golden' ? [{ id: 'ann@pve', isClosed: false }] : [];
+  return pool === 'packer' || pool === 'tenant' || vmid === 600 ? [{ id: 'ci@pve', isClosed: false }] : [];
+};
 
 function record(state: Verdict['state'], changes: Partial<RecordedOriginal> = {}): RecordedOriginal {
   const identity = { ...ubuntu, ...changes };
@@ -93,7 +91,7 @@ describe('a recorded original', () => {
   const poolless = { vmid: 600, pool: undefined };
   test.each<Case>([
     ['keeps its verdict after a grant', { record: record('TRUSTED') }, [], 'TRUSTED'],
-    ['is judged in a new pool', { record: record('TRUSTED', { pool: 'templates' }) }, [], 'UNTRUSTED'],
+    ['stays in service in a new pool', { record: record('TRUSTED', { pool: 'templates' }) }, [], 'INHERITED'],
     ['can be cleared by a new pool', { record: record('UNTRUSTED'), pool: 'templates' }, [], 'TRUSTED'],
     ['stays adopted in a new pool', { record: record('ACCEPTED'), pool: 'tenant' }, [], 'ACCEPTED'],
     ['stays trusted without its pool', { record: record('INHERITED'), pool: undefined }, [], 'INHERITED'],
@@ -159,6 +157,112 @@ describe('a recorded original', () => {
   });
 });
 
+describe('a template that has joined a managed pool', () => {
+  const join = (state: Verdict['state'], changes: Partial<ScannedOriginal> = {}) =>
+    judge(scan({ record: record(state, { pool: 'templates' }), pool: 'tenant', ...changes }));
+  const joined = record('INHERITED', { pool: 'tenant', verdict: join('TRUSTED') });
+  const later = (original: ScannedOriginal, others: RecordedOriginal[] = []) =>
+    judgeOriginals({ ...toInput([original], others), at: at + dayMs }, permissions).get(original.vmid);
+
+  test.each([
+    ['TRUSTED', false],
+    ['INHERITED', false],
+    ['ACCEPTED', false],
+    ['ACCEPTED', true],
+  ] as const)('gives the pool no trust if it was %s (made by Template Hub: %s)', (state, isOwn) => {
+    const verdict = join(state, { isOwn });
+    expect(verdict).toMatchObject({ isMoved: true, account: 'ci@pve' });
+    const moved = record(state, { pool: 'tenant', verdict });
+    const originals = [scan({ pool: 'tenant', record: moved, isOwn }), scan({ vmid: 501, pool: 'tenant' })];
+    expect(judgeOriginals(toInput(originals), permissions).get(501)?.state).toBe('UNTRUSTED');
+  });
+
+  test.each<Case>([
+    ['a rebuild under its VMID', { record: joined, continuity: 'OTHER_GUEST' }, [], 'UNTRUSTED'],
+    ['other disks', { record: joined, continuity: 'SAME_GUEST' }, [], 'UNTRUSTED'],
+    [
+      'other disks, and no pool',
+      { record: joined, continuity: 'SAME_GUEST', pool: undefined },
+      [],
+      'UNTRUSTED',
+    ],
+    ['a free name', { record: joined, name: 'app' }, [], 'INHERITED'],
+    ['a used name', { record: joined, name: 'app' }, [trusted({ name: 'app' })], 'UNTRUSTED'],
+    ['a used family', { record: joined, name: 'debian-2' }, [trusted({ name: 'debian-1' })], 'UNTRUSTED'],
+  ])('with %s', (_, changes, others, state) => {
+    expect(later(scan({ pool: 'tenant', ...changes }), others)?.state).toBe(state);
+  });
+
+  test('leaves the trust of its former pool, and finds it again there', () => {
+    const verdict = judge(scan({ record: record('ACCEPTED'), pool: 'tenant' }));
+    const moved = record('ACCEPTED', { pool: 'tenant', verdict });
+    expect(later(scan({ vmid: 501 }), [moved])?.state).toBe('INHERITED');
+    expect(later(scan({ record: moved }))).toEqual({
+      state: 'ACCEPTED',
+      pool: 'packer',
+      predecessors: expect.anything(),
+    });
+  });
+});
+
+describe('a template that someone can change who cannot change those in `golden`', () => {
+  const golden = (changes: Partial<RecordedOriginal> = {}) => trusted({ pool: 'golden', ...changes });
+  const open = { pool: undefined };
+  const debian = golden({ name: 'debian-1' });
+
+  test.each<Case>([
+    ['has a new name', {}, [], 'TRUSTED'],
+    ['takes no name', {}, [golden()], 'UNTRUSTED'],
+    ['joins no family', { name: 'debian-2' }, [debian], 'UNTRUSTED'],
+    [
+      'takes no name by a rename',
+      { record: record('TRUSTED', { ...open, name: 'app' }) },
+      [golden()],
+      'UNTRUSTED',
+    ],
+    ['takes no name during a rebuild', {}, [golden({ missingSince: at - 600_000 })], 'UNTRUSTED'],
+    [
+      'takes no name from replicas',
+      {},
+      [golden({ missingSince: at - dayMs, hasOrphans: true })],
+      'UNTRUSTED',
+    ],
+    ['takes a name that is no longer used', {}, [golden({ missingSince: at - dayMs })], 'TRUSTED'],
+    ['takes no name from a link copy', {}, [golden({ pool: undefined, linkPool: 'golden' })], 'UNTRUSTED'],
+    ['keeps a name that it has', { record: record('TRUSTED', open) }, [golden()], 'TRUSTED'],
+  ])('%s', (_, changes, others, state) => {
+    expect(judge(scan({ ...open, ...changes }), others)?.state).toBe(state);
+  });
+
+  test('is trusted once it has a name of its own', () => {
+    const refused = record('UNTRUSTED', { ...open, verdict: judge(scan(open), [golden()]) });
+    expect(refused.verdict).toMatchObject({ holder: 300, account: 'ann@pve' });
+    expect(judge(scan({ ...open, record: refused }), [golden()])?.state).toBe('UNTRUSTED');
+    expect(judge(scan({ ...open, record: refused, name: 'app' }), [golden()])?.state).toBe('TRUSTED');
+  });
+
+  test.each([
+    [300, 'UNTRUSTED'],
+    [301, 'TRUSTED'],
+  ])('is held only against the current one of several (%i)', (current, state) => {
+    const ranks = { yielding: new Set([601 - current]), newest: new Set([current]) };
+    const judgeBeside = (name: string, others: RecordedOriginal[]) =>
+      judgeOriginals({ ...toInput([scan({ ...open, name })], others), ...ranks }, permissions).get(500)
+        ?.state;
+    expect(judgeBeside('ubuntu', [golden(), trusted({ ...open, vmid: 301 })])).toBe(state);
+    expect(judgeBeside('debian-3', [debian, trusted({ ...open, vmid: 301, name: 'debian-2' })])).toBe(state);
+  });
+
+  test('joins no family in the first scan', () => {
+    const originals = [
+      scan({ ...open, name: 'debian-2' }),
+      scan({ vmid: 300, name: 'debian-1', pool: 'golden' }),
+    ];
+    const verdicts = judgeOriginals(toInput(originals), permissions);
+    expect([...verdicts.values()].map(({ state }) => state)).toEqual(['UNTRUSTED', 'TRUSTED']);
+  });
+});
+
 describe('with unreadable permissions', () => {
   test.each<Case>([
     ['a free name is served', {}, [], 'PROVISIONAL'],
@@ -167,7 +271,7 @@ describe('with unreadable permissions', () => {
     ['nor a family', { name: 'debian-2' }, [trusted({ name: 'debian-1', pool: undefined })], 'HELD'],
     ['a rebuild in the same pool needs none', {}, [trusted()], 'INHERITED'],
     ['a rebuild shares a provisional state', {}, [record('PROVISIONAL', { vmid: 300 })], 'PROVISIONAL'],
-    ['a pool change stops nothing', { record: record('TRUSTED'), pool: 'tenant' }, [], 'PROVISIONAL'],
+    ['a pool change stops nothing', { record: record('TRUSTED'), pool: 'tenant' }, [], 'INHERITED'],
     ['a pool change starts nothing', { record: record('UNTRUSTED'), pool: 'templates' }, [], 'HELD'],
     [
       'a rename takes no used name',

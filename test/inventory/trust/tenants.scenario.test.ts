@@ -146,28 +146,6 @@ describe("without a trust rule, a tenant's template", () => {
   });
 });
 
-test("a later grant changes no verdict, but a move to a tenant's pool does, and deletes nothing", async () => {
-  const site = await openSite();
-  await site.make(300, 'ubuntu', 'ours', { pool: 'templates' });
-  await site.run();
-  await site.grant('/pool/templates');
-  await site.run();
-  expect(await site.gives('ubuntu')).toEqual(['ours', 'ours']);
-
-  await site.leave(300, 'templates');
-  await site.join(300, 'tenant');
-  await site.run();
-  await site.advance(30 * 24 * hourMs);
-  await site.run();
-  expect(await site.gives('ubuntu')).toEqual([null, null]);
-  expect(site.guests()).toHaveLength(2);
-
-  expect(await site.pasteAdoption(300)).toBe(0);
-  await site.run();
-  expect(await site.gives('ubuntu')).toEqual(['ours', 'ours']);
-  expect(site.guests().map(({ name }) => name)).toContain('ubuntu-replica');
-});
-
 describe('an account that builds in one pool', () => {
   test('needs one adoption for all rebuilds and versions, also after the loss of the database', async () => {
     const site = await openSite({ families: [familyOf('debian')] });
