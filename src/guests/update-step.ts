@@ -114,12 +114,10 @@ function computeUpdate(
   wanted: GuestConfig['options'],
   keys: readonly string[],
 ): GuestConfigChange {
-  const changed = Object.entries(wanted)
-    .filter(([key]) => keys.includes(key))
-    .map(([key, value]): [string, string] => [
-      key,
-      /^net\d+$/.test(key) ? keepMacAddress(value, copy.options[key]) : value,
-    ]);
+  const changed = keys.flatMap((key): [string, string][] => {
+    const value = keepIdentity(key, wanted[key], copy.options[key]);
+    return value === undefined ? [] : [[key, value]];
+  });
   const unchanged = Object.entries(withoutAppendedDrives(copy.options)).filter(
     ([key]) => !keys.includes(key),
   );
@@ -131,16 +129,22 @@ function computeUpdate(
       ...Object.fromEntries(changed),
       ...(description.length <= maxDescriptionLength && { description }),
     },
-    remove: keys.filter((key) => !(key in wanted)),
+    remove: keys.filter((key) => !changed.some(([name]) => name === key)),
     digest: copy.digest,
   };
 }
 
 /**
- * Applies the copy's existing MAC address to a network card setting. Proxmox generates addresses for new devices
- * (`parse_net` in qemu-server).
+ * Returns the value that a copy gets for an option, with the MAC address or UUID of its `current` value. Proxmox
+ * generates addresses for new devices (`parse_net` in qemu-server).
  */
-function keepMacAddress(card: string, current = ''): string {
+function keepIdentity(key: string, wanted: string | undefined, current = ''): string | undefined {
+  if (key === 'smbios1') {
+    const uuid = current.split(',').filter((part) => part.startsWith('uuid='));
+    const others = wanted?.split(',').filter((part) => !part.startsWith('uuid=')) ?? [];
+    return [...uuid, ...others].join(',') || undefined;
+  }
+  if (!/^net\d+$/.test(key)) return wanted;
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');
-  return card.replace(pattern, pattern.exec(current)?.[0] ?? '');
+  return wanted?.replace(pattern, pattern.exec(current)?.[0] ?? '');
 }

@@ -7,7 +7,8 @@
 import type { GuestKind } from './guests/address.ts';
 import { hasBehavior } from './versions.ts';
 
-const configureHardware = ['VM.Config.CPU', 'VM.Config.HWType', 'VM.Config.Memory', 'VM.Config.Network'];
+const editHardware = ['VM.Config.CPU', 'VM.Config.HWType', 'VM.Config.Memory'];
+const configureHardware = [...editHardware, 'VM.Config.Network'];
 const configureCloudInit = ['VM.Config.CDROM', 'VM.Config.Cloudinit'];
 const createFromScratch = ['VM.Allocate', 'VM.Config.Disk', 'VM.Config.Options', ...configureHardware];
 
@@ -35,6 +36,7 @@ export const requiredTo = {
   renameContainers: 'VM.Config.Network',
   /** Also covers sending a VM with one of `cloudInitSecrets` to another cluster. */
   editCloudInit: 'VM.Config.Cloudinit',
+  editHardware,
   setCdDrives: 'VM.Config.CDROM',
   listGuestVolumes: 'VM.Config.Disk',
   assignAnyRole: 'Permissions.Modify',
@@ -133,7 +135,7 @@ const buildsRole = new Set<string>([
 
 /** The documented roles. Those for builds and classes add to `TemplateHub`. Classes also need `studentRole`, in order to assign it. */
 export const roles = {
-  TemplateHub: [...replicationRole, requiredTo.editCloudInit],
+  TemplateHub: [...replicationRole, requiredTo.editCloudInit, ...requiredTo.editHardware],
   TemplateHubBuilds: [...buildsRole.difference(replicationRole)],
   TemplateHubClasses: [requiredTo.setMacAddresses, requiredTo.takeSnapshots],
   [studentRole]: [
@@ -162,12 +164,15 @@ export const cloudInitSecrets: readonly string[] = ['cicustom', 'cipassword'];
 /** The cloud-init options of a VM that can be updated in place, apart from those for DNS. */
 export const cloudInitOption = /^(?:citype|ciuser|ciupgrade|sshkeys|ipconfig\d+)$/;
 
+/** @see `check_vm_modify_config_perm` in qemu-server, and `check_ct_modify_config_perm` in pve-container */
 const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
   qemu: [
     [/^(?:cores|cpu|cpulimit|cpuunits|numa\d*|smp|sockets|vcpus)$/, 'VM.Config.CPU'],
-    [/^(?:memory|balloon|shares)$/, 'VM.Config.Memory'],
-    [/^(?:acpi|hotplug|kvm|machine|scsihw|tablet|vga|watchdog|audio0)$/, 'VM.Config.HWType'],
+    [/^(?:memory|balloon|shares|allow-ksm)$/, 'VM.Config.Memory'],
+    [/^(?:acpi|hotplug|kvm|machine|scsihw|smbios1|tablet|vga|watchdog|audio0)$/, 'VM.Config.HWType'],
+    [/^(?:rng|serial|usb)\d+$/, 'VM.Config.HWType'],
     [/^(?:agent|autostart|bios|keyboard|localtime|ostype|reboot|startdate|tdf)$/, 'VM.Config.Options'],
+    [/^migrate_(?:downtime|speed)$/, 'VM.Config.Options'],
     [/^(?:boot|bootdisk)$/, 'VM.Config.Disk'],
     [/^net\d+$/, 'VM.Config.Network'],
     [/^(?:nameserver|searchdomain)$/, 'VM.Config.Cloudinit', 'VM.Config.Network'],
@@ -176,13 +181,14 @@ const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, .
     [/^(?:cores|cpulimit|cpuunits)$/, 'VM.Config.CPU'],
     [/^(?:memory|swap)$/, 'VM.Config.Memory'],
     [/^(?:net\d+|nameserver|searchdomain)$/, 'VM.Config.Network'],
-    [/^(?:cmode|console|timezone|tty)$/, 'VM.Config.Options'],
+    [/^(?:arch|cmode|console|debug|entrypoint|ostype|startup|timezone|tty)$/, 'VM.Config.Options'],
+    [/^features$/, 'VM.Allocate'],
   ],
 };
 
 /**
  * Lists the privileges of which any one allows updating an option in place. The list is empty for options that
- * refer to volumes or host resources, or that only root can set.
+ * refer to volumes or affect the host, or that only root can set. Some values of the others need more: see `planUpdate`.
  *
  * @param version - The Proxmox VE version of the guest's node. An unknown one counts as the newest.
  */

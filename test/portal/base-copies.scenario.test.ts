@@ -105,7 +105,8 @@ test('a copy is never offered if its base was edited while it was on its way', a
     const config = { net0: 'virtio=BC:24:11:00:00:99,bridge=vmbr0,tag=99' };
     await cluster.simulator.control({ do: 'set-guest', vmid, config });
   };
-  await cluster.edit(vmid, { memory: 1024 });
+  // Only a new copy gets `args`.
+  await cluster.control({ do: 'set-guest', vmid, config: { memory: '1024', args: '-no-reboot' } });
   await portal.mutate('scanCluster', 'clusterId: "lab"');
   for (let elapsedMs = 0; elapsedMs < 2 * promisedMs; elapsedMs += 1000) {
     if ((await portal.resolve(vmid, 'pve2')).reasonCode !== 'NOT_CLONEABLE') break;

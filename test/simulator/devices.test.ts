@@ -97,6 +97,23 @@ describe('the permission check for root-only options', () => {
     expect(asRoot.status).toBe(200);
   });
 
+  test.each([
+    ['qemu', { memory: '512' }, 'VM.Config.Memory'],
+    ['qemu', { cores: '2' }, 'VM.Config.CPU'],
+    ['qemu', { serial0: 'socket' }, 'VM.Config.HWType'],
+    ['lxc', { swap: '0' }, 'VM.Config.Memory'],
+    ['lxc', { features: 'keyctl=1,nesting=1' }, 'changing feature flags (except nesting)'],
+  ])('refuses to give a %s the options %j: %s', async (type, body, reason) => {
+    const lab = createLab({});
+    const config = { unprivileged: '1' };
+    await lab.control({ do: 'add-guest', guest: { vmid: 8000, type: 'lxc', node: 'pve1', config } });
+    const path = `/nodes/pve1/${type}/${type === 'lxc' ? 8000 : 9000}/config`;
+    expect(await lab.call('PUT', path, { headers: hub, body })).toMatchObject({
+      status: 403,
+      reason: expect.stringContaining(reason),
+    });
+  });
+
   test('does not let an API token create a VM with root-only options', async () => {
     const lab = createLab({});
     const create = (body: Record<string, string>) =>

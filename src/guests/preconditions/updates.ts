@@ -1,5 +1,5 @@
 import type { ObservedTemplate, TemplateDetails } from '../../inventory/observation.ts';
-import { listDifferences, digestSettings, type Settings } from '../../inventory/settings.ts';
+import { listDifferences, digestSettings, readSettings, type Settings } from '../../inventory/settings.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { Permissions } from '../../proxmox/endpoints/access.ts';
 import { listUpdatePrivileges } from '../../proxmox/privileges.ts';
@@ -38,6 +38,8 @@ export function planUpdate({
   const keys = listDifferences(details, expected);
   // Proxmox deletes `bootdisk` when a boot order is set (`update_vm_api` in qemu-server), so only a clone gets both.
   if (keys.includes('boot') && 'bootdisk' in expected) return undefined;
+  if (keys.some((key) => [source, copy].some((guest) => hasRestrictedValue(guest.details, key))))
+    return undefined;
   const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
   const canSet = (key: string) =>
     listUpdatePrivileges(kind, key, version).some(
@@ -55,4 +57,18 @@ export function planUpdate({
     classId,
     recipe: { vmid, node, generation, keys, baseline: digestSettings(details.settings) },
   };
+}
+
+const unprivileged = readSettings({ unprivileged: '1' })['unprivileged'];
+const onlyNesting = ['nesting=0', 'nesting=1'].map((features) => readSettings({ features })['features']);
+
+/**
+ * Returns whether an option has a value that the privilege for that option neither sets nor replaces. That is a device
+ * of the host, unlike `serial0: socket`, and every feature except `nesting` in an unprivileged container.
+ */
+function hasRestrictedValue({ settings, needs }: TemplateDetails, key: string): boolean {
+  if (key !== 'features') return needs.devices.some((device) => device.key === key);
+  return (
+    settings['unprivileged'] !== unprivileged || (key in settings && !onlyNesting.includes(settings[key]))
+  );
 }

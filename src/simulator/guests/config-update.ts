@@ -19,7 +19,9 @@ import { renewMac } from './identity.ts';
 import { storePassword } from './password.ts';
 import {
   checkContainerOptions,
+  checkCpuModel,
   checkDevicePrivileges,
+  checkFeatureChange,
   checkSerialPrivileges,
   checkVmOptions,
   isRootUser,
@@ -36,6 +38,8 @@ export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: Co
   const keys = [...change.remove, ...change.set.keys()];
   if (guest.type === 'qemu') checkVmOptions(access, keys, guest.node);
   else checkContainerOptions(access, guest, keys);
+  if (keys.includes('features')) checkFeatureChange(guest.config.get('features'), change.set.get('features'));
+  checkCpuModel(access, change.set.get('cpu'), guest.config.get('cpu'));
   requireBridges(cluster, identity, change.set);
 }
 

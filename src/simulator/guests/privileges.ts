@@ -130,6 +130,7 @@ const containerOptionPrivileges: readonly (readonly [RegExp, string])[] = [
   [/^(?:rootfs|mp\d+)$/, 'VM.Config.Disk'],
   [/^(?:memory|swap)$/, 'VM.Config.Memory'],
   [/^(?:net\d+|nameserver|searchdomain|hostname)$/, 'VM.Config.Network'],
+  [/^features$/, 'VM.Allocate'],
 ];
 
 /** Checks the privileges needed to change container options. */
@@ -141,6 +142,13 @@ export function checkContainerOptions(access: GuestAccess, guest: Guest, keys: r
       containerOptionPrivileges.find(([pattern]) => pattern.test(key))?.[1] ?? 'VM.Config.Options';
     requireGuestPrivilege(access, privilege);
   }
+}
+
+/** Allows only root to change a container's feature flags other than `nesting`. */
+export function checkFeatureChange(before = '', after = ''): void {
+  const [old, now] = [parseProperties(before, ''), parseProperties(after, '')];
+  if ([...old.keys(), ...now.keys()].some((flag) => flag !== 'nesting' && old.get(flag) !== now.get(flag)))
+    throw permissionError('changing feature flags (except nesting) is only allowed for root@pam');
 }
 
 function explainRootOnly({ config }: Guest, key: string): string | undefined {
@@ -188,9 +196,14 @@ export function checkCopiedDevices(access: GuestAccess, config: ReadonlyMap<stri
   const source = parseProperties(config.get('rng0') ?? '', 'source').get('source');
   if (source === '/dev/hwrng')
     requirePrivilege(access.cluster, access.identity, '/mapping/hwrng', 'Mapping.Use');
-  const model = /(?:^|cputype=)custom-([^,]+)/.exec(config.get('cpu') ?? '')?.[1];
-  if (model !== undefined && access.cluster.behaviour.guardsCpuModels)
-    requirePrivilege(access.cluster, access.identity, `/mapping/cpu/${model}`, 'Mapping.Use');
+  checkCpuModel(access, config.get('cpu'));
+}
+
+/** Checks that the caller may use a custom CPU model, unless the guest had that model `before`. */
+export function checkCpuModel({ cluster, identity }: GuestAccess, cpu = '', before = ''): void {
+  const [model, old] = [cpu, before].map((value) => /(?:^|cputype=)custom-([^,]+)/.exec(value)?.[1]);
+  if (model !== undefined && model !== old && cluster.behaviour.guardsCpuModels)
+    requirePrivilege(cluster, identity, `/mapping/cpu/${model}`, 'Mapping.Use');
 }
 
 function checkUsb(access: GuestAccess, device: HostDevice): void {

@@ -1,7 +1,7 @@
 import { isUnsupportedOption } from '../api/schema.ts';
 import type { Storage } from '../engine/cluster.ts';
 import { createGuest } from '../engine/guests.ts';
-import { permissionError, serverError } from '../errors.ts';
+import { serverError } from '../errors.ts';
 import { describeChange } from '../guests/config-change.ts';
 import { checkValues, normaliseTags } from '../guests/config-update.ts';
 import { rewriteFirewall } from '../guests/firewall.ts';
@@ -9,6 +9,7 @@ import { requireGuest } from '../guests/guest-lock.ts';
 import { storePassword } from '../guests/password.ts';
 import {
   checkContainerOptions,
+  checkFeatureChange,
   checkVmOptions,
   isRootUser,
   requireBridges,
@@ -77,8 +78,7 @@ function checkPrivileges(
   const ordered = keys.toSorted().toReversed();
   if (type === 'qemu') checkVmOptions(access, ordered, node);
   else checkContainerOptions(access, createGuest({ vmid, type, node }, config), ordered);
-  if ((config.get('features') ?? 'nesting=1') !== 'nesting=1')
-    throw permissionError('changing feature flags (except nesting) is only allowed for root@pam');
+  checkFeatureChange(undefined, config.get('features'));
   requireBridges(cluster, identity, config);
 }
 

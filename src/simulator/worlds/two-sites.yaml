@@ -43,6 +43,9 @@ clusters:
           - VM.Config.Options
           - VM.Config.CDROM
           - VM.Config.Disk
+          - VM.Config.CPU
+          - VM.Config.HWType
+          - VM.Config.Memory
           - Datastore.Audit
           - Datastore.AllocateSpace
           - SDN.Use

@@ -1,6 +1,7 @@
 /** Tests that the status, `template-hub doctor` and `template-hub link check` give the same privilege advice, and that it works. */
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { roles } from '../../../src/proxmox/privileges.ts';
 import type { WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 import { pasteCommands, type SendAsRoot } from '../../support/pveum.ts';
@@ -45,8 +46,8 @@ test('the status leaves the paths of a restricted account to the doctor', async 
 test.for<[string, (cluster: WorldCluster) => Partial<WorldCluster>]>([
   [
     'an incomplete role',
-    ({ roles }) => ({
-      roles: roles.map((role) => ({
+    (cluster) => ({
+      roles: cluster.roles.map((role) => ({
         ...role,
         privileges: role.privileges.filter((name) => name !== 'Sys.Incoming'),
       })),
@@ -61,6 +62,7 @@ test.for<[string, (cluster: WorldCluster) => Partial<WorldCluster>]>([
     links: [labToEdge],
     change: (cluster) => (cluster.id === 'edge' ? { ...cluster, ...change(cluster) } : cluster),
   });
+  await lab.apply({ do: 'set-role', role: { id: 'TemplateHub', privileges: roles.TemplateHub } });
   await lab.run('--cluster', 'lab');
   const { read, status, doctor } = await readAdvice(lab);
   const plans = await read('link', 'check');

@@ -107,7 +107,7 @@ describe('a change to the original', () => {
 
   test.for([
     { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
-    { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
+    { repair: 'with a new transfer', config: { cipassword: '$5$salt$hash' }, isSameGuest: false },
   ])('is applied to a cross-cluster copy (updated $repair)', async ({ config, isSameGuest }) => {
     const scenario = await openReplicated('link', { links: [labToEdge] });
     await scenario.run();

@@ -74,7 +74,10 @@ export class Fixtures {
   /** Creates an account like the one that `template-hub init` prints, under other names. Returns its token. */
   async create(): Promise<string> {
     const { client, version } = this.#cluster;
-    const privileges = roles.TemplateHub.filter((privilege) => existsIn(version, privilege));
+    // A label may be a memory size, which must reach a replica only with the disks (see `createSettingLabels`).
+    const privileges = roles.TemplateHub.filter(
+      (name) => existsIn(version, name) && name !== 'VM.Config.Memory',
+    );
     await this.#post('/access/users', { userid: this.user, comment: 'Temporary, for testing Template Hub' });
     await this.#post('/access/roles', { roleid: this.role, privs: privileges });
     await addAclEntry(client, this.#aclEntry);

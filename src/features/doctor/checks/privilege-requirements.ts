@@ -91,6 +91,13 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
         "seeing the templates' pools. Without it, a template of the same name in another pool counts as a rebuild",
       optional: true,
     },
+    {
+      ...copies,
+      privileges: requiredTo.editHardware,
+      purpose: "updating a replica's CPU, memory and other hardware without a new copy",
+      optional: true,
+      hasFallback: true,
+    },
     ...cloudInit.map((privilege) => ({
       ...copies,
       privileges: [privilege],

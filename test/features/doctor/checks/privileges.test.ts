@@ -16,6 +16,7 @@ describe('listRequirements', () => {
       '/sdn/zones/localnetwork',
       '/pool',
       '/vms',
+      '/vms',
     ]);
   });
 

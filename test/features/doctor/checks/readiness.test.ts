@@ -100,11 +100,7 @@ describe('findMissingFeaturePrivileges', () => {
       'builds',
       { builds: true },
       standard,
-      [
-        'builds /vms VM.Config.CPU',
-        'builds /storage Datastore.AllocateTemplate',
-        'builds /nodes Sys.AccessNetwork',
-      ],
+      ['builds /storage Datastore.AllocateTemplate', 'builds /nodes Sys.AccessNetwork'],
     ],
   ])('%s', (...[, use, held, expected]) => {
     const missing = findMissingFeaturePrivileges({ ...unused, ...use }, held);
