@@ -150,11 +150,11 @@ async function hasChangedRows(
   range: { after: string; until: string },
 ): Promise<boolean> {
   // Ignore cluster and run rows, which change all the time: every scan updates its cluster's row, and the timer adds
-  // runs even if there is nothing to do.
+  // runs even if there is nothing to do. A `Class` entry reports what matters of a class.
   const changed = await changes.read({
     ...range,
     limit: maxChanges,
-    except: ['Cluster', 'ReplicationRun', 'RunState'],
+    except: ['ClassDetails', 'ClassMachine', 'Cluster', 'ReplicationRun', 'RunState'],
   });
   if (!changed || changed.some(({ clusterId }) => (clusterId ?? id) === id)) return true;
   if (changed.length === 0) return false;

@@ -3,10 +3,13 @@ import { z } from 'zod';
 /**
  * The kinds of change feed entries, named after Prisma models. A `Family` entry also covers the family's
  * versions and channels. A `Placements` entry covers all placements in a cluster. A write to a run or step that
- * changes more than its progress also produces a `RunState` or `StepState` entry.
+ * changes more than its progress also produces a `RunState` or `StepState` entry. `ClassDetails` and `ClassMachine`
+ * entries only update open pages.
  */
 const feedEntryKinds = [
   'Class',
+  'ClassDetails',
+  'ClassMachine',
   'Cluster',
   'Family',
   'Placements',
@@ -104,6 +107,13 @@ export const feedTriggers: readonly FeedTrigger[] = [
     table: 'classes',
     ...keyedByRow,
     columns: { only: ['cluster_id', 'nodes', 'settings', 'pool', 'deleted_at'] },
+  },
+  { kind: 'ClassDetails', table: 'classes', ...keyedByRow, columns: exceptTimestamps },
+  {
+    kind: 'ClassMachine',
+    table: 'class_machines',
+    ...keyedByRow,
+    columns: { only: ['assigned_to', 'proxmox_user'] },
   },
   { kind: 'Family', table: 'families', key: 'id', columns: exceptTimestamps },
   { kind: 'Family', table: 'family_versions', key: 'family_id', columns: exceptTimestamps },

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/types.ts';
+import { expectedFieldsSchema } from '../domain/edits.ts';
 import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { maxLength, parseInput } from '../lib/validation.ts';
 import { WebhookError } from './errors.ts';
@@ -54,7 +55,8 @@ export const createWebhookSchema = z.strictObject({
 /** Schema for a webhook update. Omitted fields are left unchanged. */
 export const updateWebhookSchema = z
   .strictObject({ url, secret, format, kinds, events, clusterId: clusterId.nullable(), active: z.boolean() })
-  .partial();
+  .partial()
+  .extend({ expected: expectedFieldsSchema });
 
 export type CreateWebhookInput = z.input<typeof createWebhookSchema>;
 export type UpdateWebhookInput = z.input<typeof updateWebhookSchema>;

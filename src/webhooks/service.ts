@@ -1,4 +1,5 @@
 import type { Webhook } from '../../prisma/types.ts';
+import { assertNoConflict } from '../domain/edits.ts';
 import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
 import type { Database } from '../store/database.ts';
@@ -14,6 +15,7 @@ import { lockEventTables, readLatestCursors, serializeKinds } from './fan-out.ts
 import {
   changeDestination,
   createWebhookSchema,
+  displayWebhookUrl,
   findFormatIssue,
   parseWebhookInput,
   updateWebhookSchema,
@@ -126,10 +128,12 @@ async function updateWebhook(
   id: number,
   changes: UpdateWebhookInput,
 ): Promise<Webhook> {
-  const { kinds, events, active, secret, ...others } = parseWebhookInput(updateWebhookSchema, changes);
+  const { expected, ...edit } = parseWebhookInput(updateWebhookSchema, changes);
+  const { kinds, events, active, secret, ...others } = edit;
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
     const webhook = await requireWebhook(database, id);
+    assertNoConflict(readShownFields(webhook), edit, expected);
     await requireCluster(database, others.clusterId);
     const isActivating = active === true && !webhook.active;
     if (active === false && webhook.active) await deactivateWebhook(database, id, new Date(clock.now()));
@@ -150,6 +154,11 @@ async function updateWebhook(
       },
     });
   });
+}
+
+function readShownFields({ url, format, clusterId, kinds, events }: Webhook) {
+  const lists = { kinds: kinds.split(',').filter(Boolean), events: events.split(',').filter(Boolean) };
+  return { url: displayWebhookUrl({ url, format }), format, clusterId, ...lists };
 }
 
 /** Timeout for a test message. Shorter than the delivery timeout, because a user is waiting. */

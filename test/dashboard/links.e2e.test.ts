@@ -73,4 +73,12 @@ describe('links in the dashboard', () => {
     await row.getByText('Retrying', { exact: true }).waitFor();
     expect(await row.innerText()).toContain('No route to host');
   });
+
+  test('say that queued transfers continue while paused, and lead to their run', async () => {
+    const page = await dashboard.open('/links');
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await page.getByText('Queued transfers continue').waitFor();
+    await page.getByRole('link', { name: /^Cancel in run/ }).click();
+    await page.waitForURL(/\/runs\/\d+$/);
+  });
 });

@@ -6,7 +6,7 @@ import { FormErrors, InvalidFields } from './form-errors.tsx';
 import type { Draft } from './use-draft.ts';
 import type { Preview } from './use-preview.ts';
 
-type DraftState = Pick<Draft<unknown>, 'isRestored' | 'hasConflict' | 'discard'>;
+type DraftState = Pick<Draft<unknown>, 'isRestored' | 'hasConflict' | 'keepEdits' | 'discard'>;
 
 interface PageFormProps {
   readonly fields: ComponentChildren;
@@ -44,10 +44,10 @@ export function PageForm(props: PageFormProps) {
           </section>
           <DraftNotices draft={draft} />
           <div class="actions">
-            <button class="primary" disabled={isBusy || isIncomplete}>
+            <button class="primary" disabled={isBusy || isIncomplete || draft.hasConflict}>
               {start}
             </button>
-            {draft.isRestored && (
+            {(draft.isRestored || draft.hasConflict) && (
               <button type="button" onClick={draft.discard}>
                 Discard changes
               </button>
@@ -64,9 +64,12 @@ export function DraftNotices({ draft }: { draft: DraftState }) {
     <>
       {draft.isRestored && <p class="notice">Your unsaved changes were restored.</p>}
       {draft.hasConflict && (
-        <p class="notice warn">
-          A setting changed while you were editing it. Saving will overwrite that change.
-        </p>
+        <div class="notice warn">
+          <p>A setting changed while you were editing it. Discard your changes to see its new value.</p>
+          <button type="button" onClick={draft.keepEdits}>
+            Use my value
+          </button>
+        </div>
       )}
     </>
   );

@@ -37,6 +37,8 @@ interface ActionSheetProps<Plan> extends ConfirmationProps {
   readonly children?: ComponentChildren;
   /** The values of the fields in `children`, as JSON. The preview is reloaded when a value changes. */
   readonly inputs?: readonly unknown[];
+  /** Returns the texts that depend on the plan. Names must come from it, because the page may be older than its digest. */
+  word?(plan: Plan): Partial<Omit<ConfirmationProps, 'onClose'>>;
   /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;
   /** Returns whether the plan contains any changes. Without this function, every plan without errors does. */
@@ -50,8 +52,7 @@ const debounceMs = 500;
 
 /** Renders a dialog that shows the result of a dry run and closes when the user has started the action. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
-  const { title, start, warning, success = 'Request accepted.', children, inputs = [] } = props;
-  const { nameToConfirm, hasWork, submit, describe, onClose } = props;
+  const { children, inputs = [], word, nameToConfirm, hasWork, submit, describe, onClose } = props;
   const [typed, setTyped] = useState('');
   const { unsaved, markEdited } = useEdited();
   const { isBusy, failure, fields, run, clear } = useAction({ showsFailure: true });
@@ -62,6 +63,8 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   });
   useLayoutEffect(() => void (isOpening.current = false), []);
   const { plan } = preview;
+  const texts = { ...props, ...(plan !== null && word?.(plan)) };
+  const { title, start, warning, success = 'Request accepted.' } = texts;
 
   const confirm = async () => {
     const outcome = await run(
@@ -82,7 +85,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const action = (
     <button
       type="button"
-      class={getSubmitClass(props)}
+      class={getSubmitClass(texts)}
       disabled={isBusy || preview.isLoading || !hasChanges || !isConfirmed}
       onClick={() => void confirm()}
     >

@@ -10,6 +10,8 @@ export interface Draft<Form> {
   /** Whether the server's value of an edited field has changed since the edit. */
   readonly hasConflict: boolean;
   change(form: Form): void;
+  /** Ends a conflict in favor of the user's edits. */
+  keepEdits(): void;
   discard(): void;
 }
 
@@ -37,6 +39,7 @@ export function useDraft<Form extends object>(name: string, saved: Form): Draft<
     ...applyEdits(saved, state.edits),
     isRestored: state.isRestored,
     change: (form) => store(findEdits(saved, form, state.edits)),
+    keepEdits: () => store(findEdits(saved, applyEdits(saved, state.edits).form, {})),
     discard: () => store({}),
   };
 }

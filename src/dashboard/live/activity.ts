@@ -9,6 +9,9 @@ export const activityDocument = graphql(
         cursor
         complete
         at
+        classes {
+          id
+        }
         clusters {
           ...ClusterRow
         }
@@ -43,6 +46,7 @@ export type ActivityKind = 'clusters' | 'templates' | 'runs' | 'changes' | 'clas
 
 /** Returns the entity types that an event affects. A change to a run also affects classes. */
 export function listActivityKinds({
+  classes,
   clusters,
   templates,
   removedTemplateIds,
@@ -52,6 +56,7 @@ export function listActivityKinds({
   changes,
 }: Activity): Set<ActivityKind> {
   const kinds = new Set<ActivityKind>();
+  if (classes.length > 0) kinds.add('classes');
   if (clusters.length > 0) kinds.add('clusters');
   if (templates.length + removedTemplateIds.length > 0) kinds.add('templates');
   if (families.length > 0) kinds.add('families');

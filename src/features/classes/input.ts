@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { expectedFieldsSchema } from '../../domain/edits.ts';
 import { maxRosterLength } from '../../domain/roster-file/contents.ts';
 import { vmidSchema } from '../../domain/vmid.ts';
 import { maxLength, parseInput } from '../../lib/validation.ts';
@@ -212,6 +213,7 @@ export const updateClassSchema = z.strictObject({
   teacherAccess,
   dhcp: z.boolean().optional(),
   ownerId,
+  expected: expectedFieldsSchema,
 });
 
 export const updateStudentSchema = z.strictObject({
@@ -219,6 +221,7 @@ export const updateStudentSchema = z.strictObject({
   number: z.int().positive(),
   name: studentNameSchema.optional(),
   proxmoxUser: clearable(200),
+  expected: expectedFieldsSchema,
 });
 
 /**
@@ -229,6 +232,8 @@ export const setPowerSchema = z.strictObject({
   classId,
   action: z.enum(['START', 'SHUTDOWN', 'STOP']),
   numbers: studentNumbers.optional(),
+  /** The names that were shown for `numbers`, in the same order. */
+  expectedNames: z.array(z.string()).max(maxStudents).optional(),
   teacher: z.boolean().optional(),
 });
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Class } from '../../../prisma/types.ts';
 import { vmidRangeSchema } from '../../domain/vmid.ts';
 import type { Database } from '../../store/database.ts';
 
@@ -55,16 +56,21 @@ export function mergeClassSettings(
   return JSON.stringify({ ...z.record(z.string(), z.unknown()).parse(JSON.parse(settings)), ...change });
 }
 
+/** Reads a class, and keeps others from changing it until the transaction ends. */
+export function lockClass(database: Pick<Database, 'class'>, classId: number): Promise<Class> {
+  const where = { id: classId };
+  return database.class.update({ where, data: where });
+}
+
 /** Stores changes to the settings of a class. Call this in a transaction, because it rewrites all settings. */
 export async function updateClassSettings(
   database: Pick<Database, 'class'>,
   classId: number,
   change: Partial<ClassSettings>,
 ): Promise<void> {
-  const where = { id: classId };
-  // The write locks the row, so that a concurrent change, such as a scan's record of a lost base, is not undone.
-  const classRow = await database.class.update({ where, data: where });
-  await database.class.update({ where, data: { settings: mergeClassSettings(classRow, change) } });
+  // A concurrent change, such as a scan's record of a lost base, must not be undone.
+  const settings = mergeClassSettings(await lockClass(database, classId), change);
+  await database.class.update({ where: { id: classId }, data: { settings } });
 }
 
 /** Splits a comma-separated column value. */

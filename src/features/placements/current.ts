@@ -40,7 +40,7 @@ interface Cache {
 const caches = new WeakMap<object, Cache>();
 
 /** Only a write to one of these tables can invalidate an evaluation. */
-const feedTables = new Set(feedTriggers.map(({ table }) => table));
+const feedTables = new Set(feedTriggers.flatMap(({ kind, table }) => (kind === 'ClassMachine' ? [] : table)));
 
 /** Returns when an evaluation changes without a write, in epoch milliseconds, or Infinity. */
 function findExpiry({ changesAt, evaluation }: CachedEvaluation): number {
@@ -136,6 +136,8 @@ const maxChanges = 50_000;
  * `StepState` entry, which does invalidate it.
  */
 const ignoredKinds: readonly FeedEntryKind[] = [
+  'ClassDetails',
+  'ClassMachine',
   'Cluster',
   'ReplicationRun',
   'ReplicationStep',

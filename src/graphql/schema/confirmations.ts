@@ -18,3 +18,7 @@ export const digestField = {
     'Identifies what a dry run would do. Send it as `expectedDigest` to do exactly that. Null on error.',
   resolve: ({ result }: MutationResult<Partial<Digested>>) => result?.digest,
 } as const;
+
+/** Describes the `expected` field of a mutation that changes single fields. See `domain/edits.ts`. */
+export const expectedDescription =
+  'The values that were shown for the fields to change. If one has another value by now, the mutation fails with `STATE_CHANGED` and does nothing.';

@@ -6,6 +6,7 @@ import type {
   OutputRef,
 } from '@pothos/core';
 import { AccessError } from '../../access/errors.ts';
+import { EditConflictError } from '../../domain/edits.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
 import { InvalidPolicyError } from '../../features/placements/index.ts';
@@ -73,7 +74,7 @@ const codes = {
   SOURCE_NOT_FOUND: 'The original template does not exist.',
   SOURCE_NOT_USABLE: 'The source template is revoked, outdated or not verified.',
   SHUTTING_DOWN: 'The server is shutting down.',
-  STATE_CHANGED: 'What `expectedDigest` covers has changed. Show the current state, and confirm again.',
+  STATE_CHANGED: 'What the input expects has changed. Show the current state, and confirm again.',
   STUDENT_NOT_FOUND: 'The class has no student with that number.',
   TEMPLATE_NOT_FOUND: 'The template does not exist.',
   TOKEN_NOT_FOUND: 'The token does not exist.',
@@ -266,6 +267,7 @@ function findField(error: HubError, code: UserErrorCode): readonly string[] | nu
   if (error instanceof MutationError) return error.field ?? inputPathsByCode[code] ?? null;
   if (
     error instanceof ClassError ||
+    error instanceof EditConflictError ||
     error instanceof FamilyError ||
     error instanceof WebhookError ||
     error instanceof AccessError

@@ -12,6 +12,7 @@ export interface Activity {
   /** Whether all changes are listed. If false, the client must reload its data. */
   readonly complete: boolean;
   readonly at: Date;
+  readonly classIds: readonly number[];
   readonly clusterIds: readonly string[];
   readonly familyIds: readonly number[];
   readonly templateIds: readonly number[];
@@ -50,11 +51,13 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
       ? undefined
       : await store.changes.read({ after, until, limit: maxChanges, except: redundantKinds });
   if (!changed) return incomplete;
-  if (caller.role === 'TEACHER') return { ...empty, complete: true, ...(await findOwnRuns(query, changed)) };
+  const classIds = await findClasses(query, changed);
+  if (caller.role === 'TEACHER')
+    return { ...empty, complete: true, classIds, ...(await findOwnRuns(query, changed)) };
   const families = await findFamilies(store, caller, listIds(changed, 'Family'));
   if (!families) return incomplete;
   const visible = changed.filter((entry) => entry.kind !== 'Family' && isVisible(entry, caller));
-  if (visible.length === 0) return { ...empty, complete: true, familyIds: families };
+  if (visible.length === 0) return { ...empty, complete: true, classIds, familyIds: families };
   const templates = listIds(visible, 'Template');
   const changeIds = listIds(visible, 'TemplateChange');
   const stepIds = listIds(visible, 'ReplicationStep');
@@ -65,6 +68,7 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
   return {
     ...empty,
     complete: true,
+    classIds,
     clusterIds: listKeys(visible, 'Cluster'),
     familyIds: families,
     templateIds: found.updated,
@@ -73,6 +77,20 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
     stepIds,
     changeIds,
   };
+}
+
+/** Returns the IDs of the caller's classes whose settings or students have changed. */
+async function findClasses(
+  { store, caller }: ActivityQuery,
+  changed: readonly FeedEntry[],
+): Promise<number[]> {
+  const [classIds, machineIds] = [listIds(changed, 'ClassDetails'), listIds(changed, 'ClassMachine')];
+  if (classIds.length + machineIds.length === 0) return [];
+  const classes = await createScopedStore(store, getAccessScope(caller)).prisma.class.findMany({
+    where: { OR: [{ id: { in: classIds } }, { machines: { some: { id: { in: machineIds } } } }] },
+    select: { id: true },
+  });
+  return classes.map(({ id }) => id);
 }
 
 /** Returns the changed runs and steps of a teacher's classes. Other changes must not even cause a message. */
@@ -93,6 +111,7 @@ export function hasActivity(activity: Activity): boolean {
 }
 
 const noRows = {
+  classIds: [],
   clusterIds: [],
   familyIds: [],
   templateIds: [],

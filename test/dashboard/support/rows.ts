@@ -159,6 +159,7 @@ export function createActivity(overrides: Partial<Activity> = {}): Activity {
     cursor: '1',
     complete: true,
     at: moment,
+    classes: [],
     clusters: [],
     templates: [],
     removedTemplateIds: [],

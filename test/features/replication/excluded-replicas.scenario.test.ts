@@ -49,6 +49,22 @@ test('--exclude-sources excludes an original that has no replica yet', async () 
   expect(scenario.names()).not.toContain('firewall-replica');
 });
 
+test('the last copies of a deleted original go with a caution, and --exclude-sources stops its rebuild', async () => {
+  const scenario = await openReplicated();
+  const vmids = scenario
+    .replicas()
+    .flatMap(({ vmid, name }) => (name === 'alpine-3-replica' ? `${vmid}` : []));
+  const caution = /This deletes the last copies/;
+  expect((await scenario.remove(...vmids, '--dry-run')).stdout).not.toMatch(caution);
+  await scenario.delete(9001);
+  await scenario.run();
+  expect((await scenario.remove(...vmids.slice(1), '--dry-run')).stdout).not.toMatch(caution);
+  expect((await scenario.remove(...vmids, '--exclude-sources')).stdout).toMatch(caution);
+  await scenario.add(9002, 'alpine-3');
+  await scenario.run();
+  expect(scenario.names()).not.toContain('alpine-3-replica');
+});
+
 test('--source keeps the last copies of a deleted original that had the same VMID', async () => {
   const scenario = await openReplicated();
   await scenario.delete(9001);

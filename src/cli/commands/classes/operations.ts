@@ -195,12 +195,13 @@ async function confirmOperation(
   if (operation.describe === undefined || options.dryRun) return {};
   const showsPlan = operation.previewsFirst && !options.json;
   const isPreviewed = !options.yes && (showsPlan || canPrompt(options, context));
-  const { plan, digest } = isPreviewed ? await operation.send(api, id, { dryRun: true }) : {};
+  const preview = isPreviewed ? await operation.send(api, id, { dryRun: true }) : undefined;
+  const { plan, digest } = preview ?? {};
   if (plan && showsPlan) {
     writeBlocks(context, describePlannedBases(plan));
     for (const warning of plan.warnings) writeBlocks(context, [createNote('warning:', warning)]);
   }
-  const classView = await findClass(api, id);
+  const classView = preview?.class ?? (await findClass(api, id));
   await confirmByName({ options, ...operation.describe(classView) }, context);
   return { confirm: classView.name, expectedDigest: digest };
 }

@@ -5,6 +5,7 @@ import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import { combineOutcomes, hasFailed, succeeded } from '../../live/outcome.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
+import { wordClassAction, type ClassAction } from './class-actions.ts';
 import { classFieldTexts, parseStudents } from './class-form.ts';
 import {
   addDocument,
@@ -15,19 +16,10 @@ import {
   resetDocument,
   type ClassPlan,
   type ClassView,
+  type PlannedClass,
 } from './documents.ts';
-import { formatVms, nameAssignee, isUndeployed, wasCreated } from './labels.ts';
+import { isUndeployed } from './labels.ts';
 import { RosterField, type RosterValue } from './roster-field.tsx';
-
-export interface ClassAction {
-  readonly kind: 'deploy' | 'deployTeacher' | 'publish' | 'add' | 'reset' | 'remove' | 'delete';
-  /** Numbers of the students to reset or remove. */
-  readonly numbers?: readonly number[];
-  /** Whether the reset is for the whole class. */
-  readonly all?: boolean;
-  /** Whether to reset the teacher VM. */
-  readonly teacher?: boolean;
-}
 
 interface ClassSheetProps {
   readonly classView: ClassView;
@@ -45,36 +37,10 @@ const optionLabels = {
   refreshBase: 'Use the current contents of the source template',
 };
 
-/** Texts of the class dialogs. The arguments are the names of the affected VMs' users, and the class. */
-const classDialogTexts = {
-  deploy: () => ({ title: 'Deploy class', start: 'Deploy', success: 'Deployment requested.' }),
-  deployTeacher: () => ({ title: 'Deploy teacher VM', start: 'Deploy', success: 'Deployment requested.' }),
-  publish: (_names: readonly string[], { revision }: ClassView) => ({
-    title: `Publish revision ${revision + 1} to students`,
-    start: 'Shut down and publish',
-    success: 'Publication started.',
-  }),
-  add: () => ({ title: 'Add students', start: 'Add students', success: 'Students added.' }),
-  reset: (names: readonly string[], { revision }: ClassView) => ({
-    title: names.length === 1 ? `Reset the VM of ${names[0]}` : `Reset ${formatVms(names.length)}`,
-    start: `Reset ${formatVms(names.length)}`,
-    warning: `The work of ${new Intl.ListFormat('en').format(names)} will be lost. All data on ${names.length === 1 ? 'this VM' : 'these VMs'} will be deleted, including snapshots, and replaced with ${revision > 0 ? `revision ${revision}` : 'a fresh clone'}. The MAC address, permissions and power state are kept, and the VMID if Proxmox allows that.`,
-    success: 'Reset started.',
-  }),
-  remove: (names: readonly string[]) => ({
-    title: `Remove ${names.join(', ')}`,
-    start: 'Remove student and delete VM',
-    warning: 'The student’s VM and all data on it will be deleted.',
-    success: 'Removal requested.',
-  }),
-  delete: () => ({
-    title: 'Delete class',
-    start: 'Delete class and VMs',
-    warning:
-      'The VMs and base templates that Template Hub created for this class will be deleted with all their data. Lookups stop returning the class’s base templates at once.',
-    success: 'Deletion requested.',
-  }),
-};
+interface ClassPreview {
+  readonly plan: ClassPlan;
+  readonly planned: PlannedClass;
+}
 
 /** Renders the dialog for deploying or deleting a class, or for adding, resetting or removing students. */
 export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetProps) {
@@ -86,21 +52,19 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
     refreshBase: false,
     allowFullClones: false,
   });
-  const students = classView.students.filter(
-    (student) =>
-      student.number !== null && (action.all ? wasCreated(student) : numbers.includes(student.number)),
-  );
-  const names = [...(action.teacher ? ['the teacher'] : []), ...students.map(nameAssignee)];
   // A finished run makes the preview obsolete. An unanswered request must keep its idempotency key, however.
   const preview = useRef<{ afterRun?: string; isSent?: boolean }>({}).current;
   if (!preview.isSent) preview.afterRun = classView.runs.find(({ outcome }) => outcome !== null)?.id;
-  const submit = async ({ dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest) => {
+  const submit = async (
+    { dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest,
+    confirmed?: ClassPreview,
+  ) => {
     if (kind === 'add' && !options.students.trim()) return { ...succeeded, plan: null };
     const input = {
       classId: classView.databaseId,
       dryRun,
       // The dialog itself is the confirmation. `nameToConfirm` decides when the name must also be typed.
-      confirm: kind === 'publish' || kind === 'reset' ? classView.name : confirm,
+      confirm: kind === 'publish' || kind === 'reset' ? confirmed?.planned.name : confirm,
       idempotencyKey,
       expectedDigest,
     };
@@ -111,7 +75,8 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
     if (hasFailed(payload)) void refetch();
     // The warning about the login is added once, when the VMs are created that need the password.
     const first = { warnings: isUndeployed(classView) ? payload.plan?.warnings : [] };
-    return { ...combineOutcomes(payload, first), plan: payload.plan, digest: payload.digest };
+    const { plan, class: planned, digest } = payload;
+    return { ...combineOutcomes(payload, first), plan: plan && planned && { plan, planned }, digest };
   };
   const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
     <CheckField
@@ -126,15 +91,16 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
   const clonesStudents = kind === 'deploy' || kind === 'add' || (kind === 'reset' && numbers.length > 0);
   const baseLabels = Object.fromEntries(imageChoices.map(({ baseVmid, name }) => [baseVmid, name]));
   return (
-    <ActionSheet<ClassPlan>
-      {...classDialogTexts[kind](names, classView)}
+    <ActionSheet<ClassPreview>
+      {...wordClassAction(action, classView)}
+      word={({ planned, plan }) => wordClassAction(action, planned, plan)}
       inputs={[options, preview.afterRun]}
       submit={submit}
       hasWork={() => true}
-      nameToConfirm={(plan) =>
-        kind === 'delete' || plan.remove.length > confirmationThreshold ? classView.name : undefined
+      nameToConfirm={({ plan, planned }) =>
+        kind === 'delete' || plan.remove.length > confirmationThreshold ? planned.name : undefined
       }
-      describe={(plan) => <ClassPlanLines plan={plan} />}
+      describe={({ plan }) => <ClassPlanLines plan={plan} />}
       onClose={onClose}
     >
       {kind === 'add' && (

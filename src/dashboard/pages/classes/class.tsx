@@ -18,7 +18,8 @@ import { runKindLabels } from '../../texts/states.ts';
 import { isClassProblem } from '../problems/problem-selection.ts';
 import { PageProblems } from '../problems/problems.tsx';
 import { RunTable } from '../runs/runs.tsx';
-import { ClassSheet, type ClassAction } from './class-sheet.tsx';
+import type { ClassAction } from './class-actions.ts';
+import { ClassSheet } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
 import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
 import {
@@ -130,8 +131,14 @@ function renderDialog(
 ) {
   if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
   if (dialog.kind === 'register') return <RegisterBaseSheet classView={classView} onClose={close} />;
-  if (dialog.kind === 'editStudent')
-    return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
+  if (dialog.kind === 'editStudent') {
+    const student = {
+      ...dialog.student,
+      ...classView.students.find(({ id }) => id === dialog.student.id),
+      number: dialog.student.number,
+    };
+    return <EditStudentSheet classId={classView.databaseId} student={student} onClose={close} />;
+  }
   return <ClassSheet classView={classView} action={dialog} refetch={refetch} onClose={close} />;
 }
 

@@ -120,16 +120,19 @@ export const classPlanFields = graphql(`
     image
     create {
       role
+      number
       name
       node
       bytes
     }
     remove {
+      role
       vmid
       name
       node
     }
     keep {
+      role
       vmid
       name
       node
@@ -151,6 +154,15 @@ const classRunFields = graphql(
   `
     fragment ClassRunFields on ClassRunPayload {
       digest
+      class {
+        name
+        revision
+        students {
+          role
+          number
+          assignedTo
+        }
+      }
       plan {
         ...ClassPlan
       }
@@ -158,6 +170,9 @@ const classRunFields = graphql(
   `,
   [classPlanFields],
 );
+
+/** The class as it was in the same answer as a plan and its digest. */
+export type PlannedClass = NonNullable<FragmentOf<typeof classRunFields>['class']>;
 
 export const deployDocument = graphql(
   `

@@ -1,16 +1,18 @@
-import { useState } from 'preact/hooks';
 import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
+import { useEdits } from '../../actions/use-edits.ts';
 import { mutate } from '../../live/client.ts';
 import { hasFailed } from '../../live/outcome.ts';
 import { classFieldTexts } from './class-form.ts';
 import { checkClassName } from './class-names.ts';
 import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
 
+const parseNodes = (text: string | undefined) => (text === undefined ? undefined : parseList(text));
+
 export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
   const { name, teacher, teacherAccess, description, nodes, start, dhcp, allowFullClones } = classView;
-  const [form, setForm] = useState({
+  const edits = useEdits({
     name,
     teacher: teacher ?? '',
     teacherAccess: teacherAccess ?? '',
@@ -20,23 +22,20 @@ export function EditClassSheet({ classView, onClose }: { classView: ClassView; o
     dhcp,
     allowFullClones,
   });
-  const bind = bindForm(form, setForm, classFieldTexts);
-  const save = async () => {
-    // A class that already shares its name must remain editable.
-    if (form.name.trim() !== name) {
-      const check = await checkClassName({ ...classView, name: form.name });
-      if (hasFailed(check)) return check;
-    }
-    // Setting the access needs every VM's node to be online, which the other settings do not.
-    const access = form.teacherAccess === (teacherAccess ?? '') ? null : form.teacherAccess.trim();
-    const input = {
-      ...form,
-      classId: classView.databaseId,
-      nodes: parseList(form.nodes),
-      teacherAccess: access,
-    };
-    return mutate(updateClassDocument, input);
-  };
+  const bind = bindForm(edits.form, edits.change, classFieldTexts);
+  const save = () =>
+    edits.save(async (changes, expected) => {
+      // A class that already shares its name must remain editable.
+      if (changes.name !== undefined && changes.name.trim() !== name) {
+        const check = await checkClassName({ ...classView, name: changes.name });
+        if (hasFailed(check)) return check;
+      }
+      const input = { classId: classView.databaseId, ...changes, nodes: parseNodes(changes.nodes) };
+      return mutate(updateClassDocument, {
+        ...input,
+        expected: { ...expected, nodes: parseNodes(expected.nodes) },
+      });
+    });
   return (
     <FormSheet title="Edit class" start="Save class" success="Class saved." action={save} onClose={onClose}>
       <TextField {...bind('name')} isRequired />
@@ -69,20 +68,12 @@ const studentFieldTexts = {
 } as const;
 
 export function EditStudentSheet({ classId, student, onClose }: EditStudentProps) {
-  const initial = { name: student.assignedTo ?? '', proxmoxUser: student.proxmoxUser ?? '' };
-  const [form, setForm] = useState(initial);
-  const bind = bindForm(form, setForm, studentFieldTexts);
-  const ifChanged = (field: keyof typeof form) =>
-    form[field] === initial[field] ? null : form[field].trim();
-  const save = () => {
-    const input = {
-      classId,
-      number: student.number,
-      name: ifChanged('name'),
-      proxmoxUser: ifChanged('proxmoxUser'),
-    };
-    return mutate(updateStudentDocument, input);
-  };
+  const edits = useEdits({ name: student.assignedTo ?? '', proxmoxUser: student.proxmoxUser ?? '' });
+  const bind = bindForm(edits.form, edits.change, studentFieldTexts);
+  const save = () =>
+    edits.save((changes, expected) =>
+      mutate(updateStudentDocument, { classId, number: student.number, ...changes, expected }),
+    );
   return (
     <FormSheet
       title="Edit student"

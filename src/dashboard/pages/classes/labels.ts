@@ -1,7 +1,7 @@
 import { pluralize } from '../../texts/format.ts';
 import type { ClassView, Machine } from './documents.ts';
 
-export const nameAssignee = ({ role, assignedTo, number }: Machine) =>
+export const nameAssignee = ({ role, assignedTo, number }: Pick<Machine, 'role' | 'assignedTo' | 'number'>) =>
   role === 'TEACHER' ? 'Teacher VM' : (assignedTo ?? `Student ${number ?? '?'}`);
 
 type StateLabel = readonly [label: string, variant: string];

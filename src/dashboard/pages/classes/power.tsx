@@ -4,7 +4,7 @@ import { FormSheet } from '../../actions/sheets.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
 import { isSignedOut } from '../../live/connection.ts';
-import { combineOutcomes, fail, type Outcome } from '../../live/outcome.ts';
+import { combineOutcomes, fail, isStale, type Outcome } from '../../live/outcome.ts';
 import { useQuery } from '../../live/queries.ts';
 import { pluralize } from '../../texts/format.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
@@ -43,9 +43,11 @@ export function usePower(
     action: keyof typeof successMessages,
     machines: readonly Machine[],
   ): Promise<Outcome> => {
-    const numbers = machines.filter(isStudent).map(({ number }) => number);
+    const students = machines.filter(isStudent);
+    const numbers = students.map(({ number }) => number);
+    const expectedNames = students.map(({ assignedTo }) => assignedTo ?? '');
     const teacher = machines.some(({ role }) => role === 'TEACHER');
-    const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
+    const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null, expectedNames };
     const payload = await mutate(powerDocument, input);
     const { results } = payload;
     void refetch();
@@ -72,20 +74,30 @@ export function isStudent(machine: Machine): machine is Machine & { number: numb
 
 interface ShutdownSheetProps extends Pick<ReturnType<typeof usePower>, 'setPower'> {
   readonly machines: readonly Machine[];
+  /** The class's VMs as they are now. The dialog takes their names only after a refusal. */
+  readonly current: readonly Machine[];
   onClose(): void;
 }
 
-export function ShutdownSheet({ machines, setPower, onClose }: ShutdownSheetProps) {
+export function ShutdownSheet({ machines: selected, current, setPower, onClose }: ShutdownSheetProps) {
+  const [isRefused, setRefused] = useState(false);
+  const machines = isRefused ? current.filter(({ id }) => selected.some((vm) => vm.id === id)) : selected;
   const [isForced, setForced] = useState(false);
   const label = isForced
     ? `Power off ${formatVms(machines.length)}`
     : `Shut down ${formatVms(machines.length)}`;
+  const submit = async () => {
+    const outcome = await setPower(isForced ? 'STOP' : 'SHUTDOWN', machines);
+    if (isStale(outcome)) setRefused(true);
+    return outcome;
+  };
   return (
     <FormSheet
       title={label}
       start={label}
       warning={isForced ? 'Data that has not been written to disk will be lost.' : undefined}
-      action={() => setPower(isForced ? 'STOP' : 'SHUTDOWN', machines)}
+      isIncomplete={machines.length === 0}
+      action={submit}
       onClose={onClose}
     >
       <p>Open sessions will end. Saved files are kept.</p>

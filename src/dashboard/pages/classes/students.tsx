@@ -9,7 +9,7 @@ import { EmptyState } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
 import { fail, succeeded } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
-import type { ClassAction } from './class-sheet.tsx';
+import type { ClassAction } from './class-actions.ts';
 import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
 import { formatVms, nameAssignee, wasCreated } from './labels.ts';
 import { isStudent, ShutdownSheet, usePower } from './power.tsx';
@@ -90,10 +90,21 @@ export function Students({ classView, canManage, open, refetch }: StudentsProps)
             </button>
           </fieldset>
         }
-        empty={<EmptyState icon={Users} title="No student VMs yet" docs="guides/classes.md" />}
+        empty={
+          <EmptyState
+            icon={Users}
+            title={classView.deletedAt === null ? 'No student VMs yet' : 'No student VMs are left'}
+            docs="guides/classes.md"
+          />
+        }
       />
       {stopping && (
-        <ShutdownSheet machines={stopping} setPower={setPower} onClose={() => shutDown(undefined)} />
+        <ShutdownSheet
+          machines={stopping}
+          current={rows}
+          setPower={setPower}
+          onClose={() => shutDown(undefined)}
+        />
       )}
     </div>
   );

@@ -6,6 +6,7 @@ import { detectWebhookFormat } from '../../../domain/webhook-format.ts';
 import { ActionButton, type Action } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
+import { useEdits } from '../../actions/use-edits.ts';
 import { DataTable } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
@@ -71,7 +72,12 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
             <WebhookTable webhooks={webhooks} problems={problems} open={setOpened} onDone={result.refetch} />
           )}
           {isCreating && <WebhookSheet onClose={close} />}
-          {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
+          {opened?.kind === 'edit' && (
+            <WebhookSheet
+              webhook={webhooks.find(({ id }) => id === opened.webhook.id) ?? opened.webhook}
+              onClose={close}
+            />
+          )}
           {opened?.kind === 'deliveries' && (
             <Sheet title={`Deliveries: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
@@ -226,20 +232,32 @@ interface WebhookSheetProps {
 /** Renders the form that edits `webhook`, or creates a webhook if none is given. */
 function WebhookSheet({ webhook, onClose }: WebhookSheetProps) {
   const clusters = useClusterNames();
-  const [form, setForm] = useState(() => toWebhookForm(webhook));
+  const [blank] = useState(createBlankForm);
+  const edits = useEdits(webhook ? toWebhookForm(webhook) : blank);
+  const { form } = edits;
   const change = (edited: WebhookForm) => {
     const detected = edited.url === form.url ? undefined : detectWebhookFormat(edited.url);
     const next = { ...edited, format: detected ?? edited.format };
     const becomesChat = !webhook && form.format === 'JSON' && next.format !== 'JSON';
     const needsDefault = becomesChat && next.events.length + next.kinds.length === 0;
-    setForm(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
+    edits.change(needsDefault ? { ...next, events: ['PROBLEM_OPENED', 'PROBLEM_RESOLVED'] } : next);
   };
   const bind = bindForm(form, change, fieldTexts);
   const save: Action = ({ idempotencyKey }) => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
-    return webhook
-      ? mutate(updateWebhookDocument, { ...input, id: webhook.id, secret: input.secret || undefined })
-      : mutate(createWebhookDocument, { ...input, idempotencyKey });
+    // Only the JSON format shows its secret.
+    const secret = form.format === 'JSON' ? form.secret : blank.secret;
+    if (!webhook) return mutate(createWebhookDocument, { ...input, secret, idempotencyKey });
+    return edits.save((changes, { secret: _secret, ...expected }) =>
+      mutate(updateWebhookDocument, {
+        ...changes,
+        // Without a format, the server would derive one from a new URL.
+        ...(changes.url !== undefined && { url: input.url, format: form.format }),
+        ...(changes.clusterId !== undefined && { clusterId: input.clusterId }),
+        id: webhook.id,
+        expected,
+      }),
+    );
   };
   return (
     <FormSheet
@@ -264,10 +282,11 @@ function WebhookSheet({ webhook, onClose }: WebhookSheetProps) {
   );
 }
 
-function toWebhookForm(webhook: Webhook | undefined): WebhookForm {
-  if (!webhook)
-    return { url: '', format: 'JSON', secret: generateSecret(), clusterId: '', events: [], kinds: [] };
-  const { url, format, clusterId, events, kinds } = webhook;
+function createBlankForm(): WebhookForm {
+  return { url: '', format: 'JSON', secret: generateSecret(), clusterId: '', events: [], kinds: [] };
+}
+
+function toWebhookForm({ url, format, clusterId, events, kinds }: Webhook): WebhookForm {
   return { url, format, secret: '', clusterId: clusterId ?? '', events, kinds };
 }
 

@@ -80,6 +80,7 @@ export async function removeStudents(
     classRow,
     kind: 'CLASS_STUDENTS',
     confirmed: { confirm },
+    leaving: numbers,
     request: { removed: numbers },
     createPlan: async () => {
       const client = getRetryingClient(context, classRow.clusterId);

@@ -1,3 +1,4 @@
+import { assertNoConflict } from '../../../domain/edits.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import {
   findMissingGuestPrivileges,
@@ -22,7 +23,14 @@ import {
   type UpdateStudentInput,
 } from '../input.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
-import { parseClassSettings, updateClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import {
+  lockClass,
+  parseClassSettings,
+  splitList,
+  updateClassSettings,
+  type ClassRow,
+  type MachineRow,
+} from '../model.ts';
 import { parsePreservedSettings } from '../preserved-settings.ts';
 import { assertNoneMissing } from '../privileges.ts';
 import { validateStudent } from '../roster.ts';
@@ -31,29 +39,37 @@ import { assertNoActiveRun } from './submission.ts';
 
 /** Changes the settings or the owner of a class. In Proxmox, only the teacher's access is changed. */
 export async function updateClass(context: ClassContext, input: UpdateClassInput): Promise<ClassRow> {
-  const { classId, nodes, start, allowFullClones, dhcp, teacherAccess, ...columns } = parseClassInput(
-    updateClassSchema,
-    input,
-  );
+  const { classId, expected, ...changes } = parseClassInput(updateClassSchema, input);
+  const { nodes, start, allowFullClones, dhcp, teacherAccess, ...columns } = changes;
   const { prisma } = context.store;
   const existing = await findLiveClass(prisma, classId);
+  assertNoConflict(readEditableFields(existing), changes, expected);
   if (nodes) await assertNodesExist(prisma, { clusterId: existing.clusterId ?? '', nodes });
   const owner = columns.ownerId && (await findOwnerName(prisma, columns.ownerId));
   // Repeating the current value grants the access again.
   if (teacherAccess || (teacherAccess === null && parseClassSettings(existing).teacherAccess))
     await transferAccess(context, existing, teacherAccess);
   return context.store.transaction(async (database) => {
-    const current = parseClassSettings(await findLiveClass(database, classId));
+    await lockClass(database, classId);
+    const current = readEditableFields(await findLiveClass(database, classId));
+    assertNoConflict(current, changes, expected);
     await updateClassSettings(database, classId, {
       start: start ?? current.start,
       allowFullClones: allowFullClones ?? current.allowFullClones,
-      dhcp: dhcp ?? current.dhcp,
+      ...(dhcp !== undefined && { dhcp }),
     });
     return database.class.update({
       where: { id: classId },
       data: { ...columns, owner, nodes: nodes?.join(',') },
     });
   });
+}
+
+function readEditableFields(classRow: ClassRow) {
+  const { name, teacher, description, nodes, ownerId } = classRow;
+  const { start, allowFullClones, dhcp = false, teacherAccess } = parseClassSettings(classRow);
+  const columns = { name, teacher, description, nodes: splitList(nodes), ownerId };
+  return { ...columns, start, allowFullClones, dhcp, teacherAccess };
 }
 
 async function findOwnerName(database: Database, ownerId: string): Promise<string> {
@@ -67,11 +83,15 @@ async function findOwnerName(database: Database, ownerId: string): Promise<strin
 
 /** Changes a student's name or Proxmox user. An existing guest keeps its name. */
 export async function updateStudent(context: ClassContext, input: UpdateStudentInput): Promise<MachineRow> {
-  const { classId, number, name, proxmoxUser: user } = parseClassInput(updateStudentSchema, input);
+  const { classId, number, expected, ...changes } = parseClassInput(updateStudentSchema, input);
+  const { name, proxmoxUser: user } = changes;
+  const assertCurrent = ({ assignedTo, proxmoxUser }: MachineRow) =>
+    assertNoConflict({ name: assignedTo, proxmoxUser }, changes, expected);
   const { prisma } = context.store;
   const classRow = await findLiveClass(prisma, classId);
   const machines = await readMachines(prisma, classId);
   const student = findStudent(machines, number, 'number');
+  assertCurrent(student);
   const entry = {
     assignedTo: name ?? student.assignedTo,
     proxmoxUser: user === undefined ? student.proxmoxUser : user,
@@ -84,7 +104,11 @@ export async function updateStudent(context: ClassContext, input: UpdateStudentI
     throw new ClassError('INVALID_INPUT', issue, { field: [user ? 'proxmoxUser' : 'name'] });
   if (user || entry.proxmoxUser !== student.proxmoxUser)
     await transferAccess(context, classRow, entry.proxmoxUser, student);
-  return prisma.classMachine.update({ where: { id: student.id }, data: { assignedTo: name } });
+  return context.store.transaction(async (database) => {
+    await lockClass(database, classId);
+    assertCurrent(findStudent(await readMachines(database, classId), number, 'number'));
+    return database.classMachine.update({ where: { id: student.id }, data: { assignedTo: name } });
+  });
 }
 
 /**
@@ -121,10 +145,17 @@ async function transferAccess(
     const savedIdentity = JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
     await prisma.classMachine.update({ where: { id: machine.id }, data: { savedIdentity } });
   }
+  // If someone else has given the access to another user meanwhile, that user would keep it without being listed.
   await context.store.transaction(async (database) => {
-    if (student)
-      return database.classMachine.update({ where: { id: student.id }, data: { proxmoxUser: to } });
-    await findLiveClass(database, classRow.id);
+    await lockClass(database, classRow.id);
+    if (student) {
+      const where = { id: student.id };
+      const { proxmoxUser } = (await database.classMachine.findUnique({ where })) ?? student;
+      assertNoConflict({ proxmoxUser }, { proxmoxUser: to }, { proxmoxUser: student.proxmoxUser });
+      return database.classMachine.update({ where, data: { proxmoxUser: to } });
+    }
+    const current = readEditableFields(await findLiveClass(database, classRow.id));
+    assertNoConflict(current, { teacherAccess: to }, { teacherAccess: teacherAccess ?? null });
     return updateClassSettings(database, classRow.id, { teacherAccess: to });
   });
   if (to === null || !rules || rules.isExempt(to)) return;

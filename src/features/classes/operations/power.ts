@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { assertUnchanged } from '../../../domain/confirmation.ts';
 import { createStorageMap, findBlocker, isSuccess } from '../../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { createLimiter, withDeadline } from '../../../lib/concurrency.ts';
@@ -42,6 +43,7 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
   await assertNoActiveRun(prisma, classRow);
   const client = getRetryingClient(context, classRow.clusterId);
   const machines = selectMachines(await readMachines(prisma, classRow.id), request);
+  assertSameStudents(machines, request);
   const located = await locateMachines(context, client, machines);
   const facts =
     request.action === 'START'
@@ -67,6 +69,14 @@ function selectMachines(machines: readonly MachineRow[], { numbers, teacher }: P
     ...machines.filter(({ role }) => teacher === true && role === 'TEACHER'),
     ...[...new Set(numbers)].map((number) => findStudent(machines, number)),
   ];
+}
+
+/** @throws {HubError} `STATE_CHANGED` */
+function assertSameStudents(machines: readonly MachineRow[], { numbers, expectedNames }: PowerRequest): void {
+  for (const [index, number] of numbers?.entries() ?? []) {
+    const name = findStudent(machines, number).assignedTo ?? '';
+    assertUnchanged({ expectedDigest: expectedNames?.[index] }, name, `The name of student ${number}`);
+  }
 }
 
 async function startTask(

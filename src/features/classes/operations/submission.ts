@@ -43,6 +43,8 @@ export interface ClassRequest extends Confirmed {
    * removed.
    */
   confirmed?: { confirm: string | undefined };
+  /** The numbers of the students whom the request removes. */
+  leaving?: readonly number[];
   /** Request parameters, stored with the run. */
   request: Readonly<Record<string, unknown>>;
   /** Settings to save if the request is accepted. */
@@ -82,7 +84,13 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   const limits = getLimits(context, classRow.clusterId);
   if (limits) await assertWithinLimits(context.store.prisma, limits, classRow, { ...request, plan });
   const machines = await readMachines(context.store.prisma, classRow.id);
-  const digest = digestClassPlan(plan, { publication: parseClassSettings(classRow).publication, machines });
+  const { publication } = parseClassSettings(classRow);
+  const digest = digestClassPlan(plan, {
+    name: classRow.name,
+    publication,
+    machines,
+    leaving: request.leaving,
+  });
   assertUnchanged(request, digest, `The plan for class "${classRow.name}"`);
   if (dryRun) return { class: await reloadClass(context, classRow), plan, digest };
   assertConfirmed(request, plan);

@@ -1,21 +1,33 @@
 import { getImageKey } from '../../../domain/class-image.ts';
 import { digest } from '../../../lib/digest.ts';
+import type { MachineRow } from '../model.ts';
 import type { ClassPlan } from './types.ts';
 
 interface ClassFacts {
+  readonly name: string;
   /** The class's latest publication. */
   readonly publication: string | undefined;
-  readonly machines: readonly { readonly number: number | null; readonly assignedTo: string | null }[];
+  readonly machines: readonly Pick<MachineRow, 'number' | 'assignedTo' | 'proxmoxUser'>[];
+  /** The numbers of the students who leave the class. They may have no VM for the plan to delete. */
+  readonly leaving?: readonly number[];
 }
 
 /**
- * Covers whose VMs a plan creates and deletes, and from which image. The nodes of new guests are left out, because they
- * follow the load of the cluster.
+ * Covers who leaves the class, whose VMs a plan creates and deletes, and from which image. The nodes of new guests are
+ * left out, because they follow the load of the cluster.
  */
-export function digestClassPlan(plan: ClassPlan, { publication, machines }: ClassFacts): string {
-  const findUser = (number: number | undefined) => machines.find((row) => row.number === number)?.assignedTo;
+export function digestClassPlan(
+  plan: ClassPlan,
+  { name, publication, machines, leaving }: ClassFacts,
+): string {
+  const findUser = (number: number | undefined) => {
+    const { assignedTo, proxmoxUser } = machines.find((row) => row.number === number) ?? {};
+    return [assignedTo, proxmoxUser];
+  };
   const image = plan.image?.content;
   return digest([
+    name,
+    leaving?.map(findUser),
     // Each plan of a publication gives it a new key.
     publication,
     image && image.kind !== 'PUBLICATION' && getImageKey(image),

@@ -2,6 +2,7 @@ import type { Class, ClassMachine } from '../../../../prisma/types.ts';
 import { getCallerId } from '../../../access/caller.ts';
 import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
+import { expectedDescription } from '../confirmations.ts';
 import { MachineRole } from '../enums.ts';
 import {
   confirmDescription,
@@ -10,6 +11,7 @@ import {
   dryRunField,
   idempotencyKeyDescription,
   inputArgument,
+  type InputFields,
 } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { VmidRange } from '../replication/policy.ts';
@@ -126,10 +128,8 @@ defineMutation('createClass', {
   },
 });
 
-const UpdateClassInput = builder.inputType('UpdateClassInput', {
-  description: 'Input for `updateClass`. Omitted fields keep their values.',
-  fields: (t) => ({
-    ...classKeyFields(t),
+function editableFields(t: InputFields) {
+  return {
     name: t.string({ description: 'Name of the class.' }),
     teacher: t.string({ description: 'Name of the teacher. An empty string clears the name.' }),
     description: t.string({ description: 'Description of the class. An empty string clears it.' }),
@@ -147,6 +147,20 @@ const UpdateClassInput = builder.inputType('UpdateClassInput', {
     ownerId: t.string({
       description: 'The new owner, as `token:<database ID>` or `oidc:<subject>`. Requires the ADMIN role.',
     }),
+  };
+}
+
+const ExpectedClassInput = builder.inputType('ExpectedClassInput', {
+  description: 'Values that a class is expected to have. An empty string stands for no value.',
+  fields: editableFields,
+});
+
+const UpdateClassInput = builder.inputType('UpdateClassInput', {
+  description: 'Input for `updateClass`. Omitted fields keep their values.',
+  fields: (t) => ({
+    ...classKeyFields(t),
+    ...editableFields(t),
+    expected: t.field({ type: ExpectedClassInput, description: expectedDescription }),
   }),
 });
 

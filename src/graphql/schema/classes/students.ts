@@ -1,10 +1,19 @@
 import type { ClassMachine } from '../../../../prisma/types.ts';
 import type { PowerResult } from '../../../features/classes/index.ts';
 import { builder, defineEnum } from '../builder.ts';
+import { expectedDescription } from '../confirmations.ts';
 import { confirmDescription, defineInput, dropNulls, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
 import { classRunFields, defineClassPayload, classKeyFields } from './shared.ts';
 import { ClassMachineRef } from './types.ts';
+
+const ExpectedStudentInput = builder.inputType('ExpectedStudentInput', {
+  description: 'Values that a student is expected to have. An empty string stands for no value.',
+  fields: (t) => ({
+    name: t.string({ description: 'Name of the student.' }),
+    proxmoxUser: t.string({ description: 'Proxmox user of the student.' }),
+  }),
+});
 
 const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
   description: 'Input for `updateStudent`. Omitted fields keep their values.',
@@ -16,6 +25,7 @@ const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
       description:
         'Proxmox user (`name@realm`) who is given access to the VM in place of the previous user. An empty string removes the user.',
     }),
+    expected: t.field({ type: ExpectedStudentInput, description: expectedDescription }),
   }),
 });
 
@@ -70,6 +80,10 @@ const SetClassPowerInput = builder.inputType('SetClassPowerInput', {
     ...classKeyFields(t),
     action: t.field({ type: PowerAction, required: true, description: 'The action to perform.' }),
     numbers: t.intList({ description: 'Selects the VMs of the students with these numbers.' }),
+    expectedNames: t.stringList({
+      description:
+        'The `assignedTo` that was shown for each of `numbers`, or an empty string for none. If one has changed, the mutation fails with `STATE_CHANGED` and does nothing.',
+    }),
     teacher: t.boolean({
       description: 'Set to true to apply the action to the teacher VM, or to false to exclude that VM.',
     }),

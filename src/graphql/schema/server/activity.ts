@@ -29,6 +29,12 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
         'Whether this message lists all changes. False if the `after` cursor is missing or expired, or if there were too many changes to list. If false, the client must reload its data.',
     }),
     at: t.expose('at', { type: 'DateTime', description: 'Server time at which the changes were read.' }),
+    classes: t.prismaField({
+      type: ['Class'],
+      description: 'Classes whose settings, state or students changed.',
+      resolve: (query, { classIds }, _args, { prisma }) =>
+        readByIds(classIds, (rows) => prisma.class.findMany({ ...query, ...rows })),
+    }),
     clusters: t.prismaField({
       type: ['Cluster'],
       description: 'Clusters whose status, nodes, pause state, last scan or policy changed.',
@@ -83,7 +89,7 @@ builder.subscriptionField('activity', (t) =>
       }),
     },
     description:
-      'Streams changes to clusters, template families, templates, runs and steps. Emits one message immediately, then at most a few messages per second as changes occur.',
+      'Streams changes to clusters, template families, templates, classes, runs and steps. Emits one message immediately, then at most a few messages per second as changes occur.',
     subscribe: (_root, { after }, context) => watchActivity(after ?? undefined, context),
     resolve: (activity) => activity,
   }),

@@ -5,6 +5,7 @@ import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
+import { expectedDescription } from '../confirmations.ts';
 import { ChangeKind, HubEventKind } from '../enums.ts';
 import { dropNulls, idempotencyKeyDescription, defineInput, inputArgument } from '../inputs.ts';
 import { defineMutation, definePayload, exposeResult } from '../payloads.ts';
@@ -43,6 +44,17 @@ const CreateWebhookInput = defineInput('createWebhook', (t) => ({
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
 }));
 
+const ExpectedWebhookInput = builder.inputType('ExpectedWebhookInput', {
+  description: 'Values that a webhook is expected to have.',
+  fields: (t) => ({
+    url: t.string({ description: 'The URL as `Webhook.url` shows it.' }),
+    format: t.field({ type: WebhookFormat, description: 'Format of the webhook messages.' }),
+    kinds: t.field({ type: [ChangeKind], description: 'Kinds of template changes to deliver.' }),
+    events: t.field({ type: [HubEventKind], description: 'Types of events to deliver.' }),
+    clusterId: t.string({ description: 'Cluster ID, or an empty string for all clusters.' }),
+  }),
+});
+
 const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
   description: 'Input for `updateWebhook`. Omitted fields are unchanged.',
   fields: (t) => ({
@@ -57,6 +69,7 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
       description:
         'Whether the webhook receives future events. Disabling a webhook cancels its pending deliveries.',
     }),
+    expected: t.field({ type: ExpectedWebhookInput, description: expectedDescription }),
   }),
 });
 
