@@ -61,6 +61,8 @@ export interface Problem extends Reason {
   readonly templateName?: string;
   /** Set on the note about replicas in their waiting period. It becomes a warning at `until`, in epoch milliseconds. */
   readonly waiting?: { readonly until: number; readonly replicaCount: number };
+  /** Set on a note that becomes a warning once it has been on record for this many milliseconds. */
+  readonly warnsAfterMs?: number;
   /** The ways to resolve it, best first. */
   readonly remedies: readonly Remedy[];
   /** The blockers that the problem only waits for, each with the node on which it is. */

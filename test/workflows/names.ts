@@ -14,6 +14,7 @@ import { clusterId, listClusters } from './support/lab.ts';
 import {
   applyRemedy,
   expectCalm,
+  expectCalmBeside,
   expectMeaning,
   expectName,
   expectOwnImage,
@@ -67,7 +68,7 @@ const besideLinkedClones: Workflow = {
   },
 };
 
-/** Expects that an older original serves no node, and runs a command that the note about it prints. */
+/** Expects that an older original serves no node, and runs a command that status prints about it. */
 async function retire(
   admin: Administrator,
   built: Template,
@@ -75,9 +76,10 @@ async function retire(
   verb: 'set' | 'destroy',
 ): Promise<void> {
   await expectName(admin, built);
-  await expectCalm(admin, built);
+  await expectCalmBeside(admin, built, 'SAME_NAME_OLDER');
   for (const original of [built, older]) await expectOwnImage(admin.lab, original, [original.node]);
-  await applyRemedy(admin, await expectProblem(admin, 'INFO', name, older.vmid), verb);
+  const severity = admin.sharesNames ? 'WARNING' : 'INFO';
+  await applyRemedy(admin, await expectProblem(admin, severity, name, older.vmid), verb);
   await expectName(admin, built);
   await expectCalm(admin, built);
 }
@@ -154,7 +156,7 @@ const inTurn: Workflow = {
       await admin.delete(old);
       const built = await admin.make({ name, node: old.node });
       await expectName(admin, built);
-      await expectCalm(admin, built);
+      await expectCalmBeside(admin, built, 'SAME_NAME_OLDER');
     }
   },
 };
@@ -257,7 +259,8 @@ const nameInUse: Workflow = {
     const good = await publish(admin, ours);
     const other = await publish(admin, { ...theirs, node: lab.nodes[1], vmid: lowerVmid });
     await expectName(admin, good);
-    await expectCalm(admin, good);
+    await expectCalmBeside(admin, good, 'SAME_NAME_OTHER_POOL');
+    await expectProblem(admin, admin.sharesNames ? 'WARNING' : 'INFO', name, other.vmid);
     for (const original of [good, other]) await expectOwnImage(lab, original, lab.nodes);
   },
 };

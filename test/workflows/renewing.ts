@@ -43,6 +43,7 @@ const deleteFirst: Workflow = {
 const deleteLast: Workflow = {
   title: 'rebuild under a new VMID, then delete',
   hasContainer: true,
+  buildsBeside: true,
   async run(admin) {
     let old = await admin.make({ name });
     await admin.expectServed();
@@ -75,6 +76,7 @@ const cloneOriginal: Workflow = {
 const cloneReplica: Workflow = {
   title: 'clone a replica, customize and convert',
   hasContainer: true,
+  buildsBeside: true,
   async run(admin) {
     const [first, second, third = first] = admin.lab.nodes;
     await admin.make({ name });

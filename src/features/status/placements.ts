@@ -17,6 +17,7 @@ import {
   type NodePlacement,
 } from '../placements/index.ts';
 import { describeBlocker } from './blockers.ts';
+import { listNamesAwaitingLock } from './clones-by-name.ts';
 import {
   addBlockedTemplate,
   addClusterAdvice,
@@ -159,6 +160,6 @@ function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): 
 }
 
 export const placementTopic: Topic = {
-  rules: [listCopyProblems, listPlanProblems],
+  rules: [listCopyProblems, listNamesAwaitingLock, listPlanProblems],
   sources: [readRevokedOriginals],
 };

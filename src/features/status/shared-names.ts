@@ -1,6 +1,7 @@
 /** Reports the originals that have a name, but are not what the name means (see `placements/current-original.ts`). */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep, type Remedy } from '../../domain/remedy.ts';
+import { formatBytes } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
@@ -14,6 +15,7 @@ import {
   type RecordedNamesake,
   type SharedName,
 } from '../placements/index.ts';
+import { hasReplicaName } from './clones-by-name.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
 import { readImagesOf, suggestRecovery } from './recoveries.ts';
 import { createDeleteRemedy, createRemoveRemedy, createRenameStep } from './template-remedies.ts';
@@ -31,42 +33,62 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
   return clusters.flatMap((cluster) => [
     ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster)),
     ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
-    ...cluster.sharedNames.flatMap((shared) => describePools(shared, images, evaluation) ?? []),
+    ...cluster.sharedNames.flatMap((shared) => describePools(shared, cluster, { images, evaluation }) ?? []),
     ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
   ]);
 };
 
 /** Nobody is asked to give up an original while the current one is missing, damaged or excluded. */
-function listDisplaced({ current, namesakes }: SharedName, { originals }: ClusterEvaluation): Problem[] {
-  const winner = originals.find(({ id }) => id === current?.row?.id);
+function listDisplaced({ current, namesakes }: SharedName, cluster: ClusterEvaluation): Problem[] {
+  const winner = cluster.originals.find(({ id }) => id === current?.row?.id);
   if (!winner || !current || !isAvailable(current)) return [];
   return namesakes.filter(isAvailable).flatMap((namesake) => {
-    const { row, standing, replicas } = namesake;
+    const { row, standing } = namesake;
     if (!row || standing !== 'DISPLACED') return [];
-    const remedies = [createRenameRemedy(row), createDeleteRemedy(`Delete ${row.vmid}`, [row])];
     const isOverruled = isBackup(row) && isAdoptedOriginal(winner);
     if (isOverruled || compareDiscovery(namesake, current) > 0) {
       const doubt = isBackup(row)
         ? 'was restored from a backup'
         : 'has fewer disks, or is not known to be a newer build';
       const summary = `${formatGuest(row)} ${doubt}, so the name means ${formatGuest(winner)}. If ${row.vmid} should have the name, rename ${winner.vmid}`;
+      const remedies = [createRenameRemedy(row), createDeleteRemedy(`Delete ${row.vmid}`, [row])];
       return createProblem(row, { ...notNewer, summary, remedies });
     }
     // The source cluster reports the original of a link copy.
-    if (row.sourceClusterId !== null) return [];
-    const summary = `${formatGuest(row)} has given way to ${formatGuest(winner)}. Lookups by name no longer return it, but a tool that searches Proxmox may`;
-    const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
-    // Displacement by a link copy is always a warning, because nobody in this cluster made the newer template.
-    const isUnchosen = winner.sourceClusterId !== null;
-    return createProblem(row, {
-      ...conflict,
-      code: 'SAME_NAME_OLDER',
-      title: 'Older original',
-      severity: isUnchosen ? 'WARNING' : 'INFO',
-      summary,
-      message: `${summary}. ${fallback}`,
-      remedies,
-    });
+    return row.sourceClusterId === null ? describeOlder({ ...namesake, row }, winner, cluster) : [];
+  });
+}
+
+function describeOlder(
+  { row, replicas }: Required<Pick<RecordedNamesake, 'row' | 'replicas'>>,
+  winner: EvaluatedOriginal,
+  cluster: ClusterEvaluation,
+): Problem {
+  const isClonedByName = hasReplicaName(row, cluster);
+  const risk = isClonedByName
+    ? 'It has the name that replicas have, so cloning by name can give its old image'
+    : 'Lookups no longer return it, but a tool that searches Proxmox may';
+  const bytes = replicas.reduce((sum, { diskBytes }) => sum + Number(diskBytes), 0);
+  const space = `${replicas.length === 1 ? 'Its replica takes' : `Its ${replicas.length} replicas take`} up to ${formatBytes(bytes)}`;
+  const summary = addSentence(
+    `${formatGuest(row)} has given way to ${formatGuest(winner)}. ${risk}`,
+    replicas.length > 0 && space,
+  );
+  const fallback = `While it has the name, the nodes return to it ${replicas.length > 0 ? 'at once ' : ''}if ${winner.vmid} is deleted. Renaming it prevents that`;
+  // Displacement by a link copy is always a warning, because nobody in this cluster made the newer template.
+  const isUnchosen = winner.sourceClusterId !== null;
+  return createProblem(row, {
+    ...conflict,
+    code: 'SAME_NAME_OLDER',
+    title: 'Older original',
+    severity: isUnchosen || isClonedByName ? 'WARNING' : 'INFO',
+    summary,
+    message: `${summary}. ${fallback}`,
+    remedies: [
+      createRenameRemedy(row),
+      ...(replicas.length > 0 ? [createRemoveRemedy('Remove only its replicas', replicas)] : []),
+      createDeleteRemedy(`Delete ${row.vmid}`, [row]),
+    ],
   });
 }
 
@@ -97,13 +119,14 @@ function listLostLinkCopies(
 }
 
 /**
- * Reports a name that several pools use. It is a warning if the name is contested, or stays with the copies of a deleted
- * original. Another pool's template may be a stranger's, so no remedy that gives it the name comes first.
+ * Reports a name that several pools use. It is a warning if the name is contested, stays with the copies of a deleted
+ * original, or is the one that replicas have. Another pool's template may be a stranger's, so no remedy that gives it
+ * the name comes first.
  */
 function describePools(
   { name, current, namesakes }: SharedName,
-  images: readonly KeptImage[],
-  evaluation: Evaluation,
+  cluster: ClusterEvaluation,
+  { images, evaluation }: { images: readonly KeptImage[]; evaluation: Evaluation },
 ): Problem | undefined {
   const countInPool = ({ pool }: RecordedNamesake) => namesakes.filter((item) => item.pool === pool).length;
   // The remedy is for the odd one out.
@@ -149,10 +172,15 @@ function describePools(
   const effect = current
     ? `the name stays with ${current.vmid}, which is ${describePool(current)}`
     : 'no further replica gets the name';
+  const isClonedByName = others.some(({ row }) => row && hasReplicaName(row, cluster));
+  const risk = current && isClonedByName ? 'Cloning by name can give either' : undefined;
   return report({
-    severity: current ? 'INFO' : 'WARNING',
-    summary: `Several pools have a template of this name. ${describePlace(odd)}, so ${effect}`,
-    message: `${places}, so ${effect}`,
+    severity: current && !isClonedByName ? 'INFO' : 'WARNING',
+    summary: addSentence(
+      `Several pools have a template of this name. ${describePlace(odd)}, so ${effect}`,
+      risk,
+    ),
+    message: addSentence(`${places}, so ${effect}`, risk),
     remedies: current ? [rename, move] : [inquiry, markAsHandover(rename, owner), move],
   });
 }

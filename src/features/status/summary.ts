@@ -162,7 +162,9 @@ async function readReplicatingClusters({ prisma }: Store, clusterIds: string[]):
 
 async function addStates({ prisma }: Store, problems: readonly Problem[], now: number): Promise<Problem[]> {
   const records = new Map((await prisma.problemRecord.findMany()).map((row) => [row.key, row]));
-  return problems.map((problem) => addState(endSentences(problem), records.get(problem.key), now));
+  return problems
+    .map((problem) => addState(endSentences(problem), records.get(problem.key), now))
+    .sort((a, b) => severityRanks[a.severity] - severityRanks[b.severity]);
 }
 
 function endSentences({ summary, message, remedies, ...problem }: Problem): Problem {
@@ -176,9 +178,11 @@ function endSentences({ summary, message, remedies, ...problem }: Problem): Prob
   };
 }
 
-function addState(problem: Problem, record: ProblemRecord | undefined, now: number): Problem {
-  if (record === undefined) return problem;
-  const { since, acknowledgedUntil } = record;
+function addState(found: Problem, record: ProblemRecord | undefined, now: number): Problem {
+  if (record === undefined) return found;
+  const { since, cleared, acknowledgedUntil } = record;
+  const hasLasted = !cleared && now - since.getTime() >= (found.warnsAfterMs ?? Infinity);
+  const problem: Problem = hasLasted ? { ...found, severity: 'WARNING' } : found;
   const acknowledged = isAcknowledged(problem, record, now);
   return { ...problem, since, acknowledged, ...(acknowledged && { acknowledgedUntil }) };
 }

@@ -20,6 +20,7 @@ import { findRepairExclusion } from '../replication/index.ts';
 import { readEmptyBootDrives } from './boot-isos.ts';
 import { createRunRemedy } from './causes.ts';
 import { readClassBaseProblems, suggestForSpareCopy } from './class-bases.ts';
+import { warnOfUntrustedNamesake } from './clones-by-name.ts';
 import { suggestForLostBuild, type Suggestion } from './lost-builds.ts';
 import { readLostMarkers } from './lost-markers.ts';
 import { readLostOriginals } from './lost-originals.ts';
@@ -112,7 +113,7 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     const isDoubtfulOriginal = !guest.isReplica && (code === 'UNVERIFIED' || code === 'UNTRUSTED');
     const effect = isDoubtfulOriginal ? 'is not copied' : 'is out of service';
     const finding = describeFinding(guest, code);
-    return createProblem(guest, {
+    const problem = createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
@@ -123,6 +124,8 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
       ...suggestion,
       ...(cluster?.updating.has(guest.id) && updatePending),
     });
+    const isUntrustedOriginal = code === 'UNTRUSTED' && getTemplateRole(guest) === 'original';
+    return isUntrustedOriginal ? warnOfUntrustedNamesake(problem, guest, cluster) : problem;
   });
 };
 

@@ -17,13 +17,15 @@ import {
 import { requiredTo } from '../../proxmox/privileges.ts';
 import type { Database } from '../../store/database.ts';
 import { loadFamilyLookup } from '../families/index.ts';
+import { readClusterEvaluation } from '../placements/index.ts';
 import { createScanRemedy } from './causes.ts';
+import { suggestOwnName, warnOfUntrustedNamesake } from './clones-by-name.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
-import { createRenameStep } from './template-remedies.ts';
 
 const subject = 'templates';
 
-export const readUntrustedOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+export const readUntrustedOriginals: ProblemSource = async (store, clusterIds, clock) => {
+  const { prisma } = store;
   const rows = await prisma.template.findMany({
     where: {
       clusterId: { in: clusterIds },
@@ -40,7 +42,9 @@ export const readUntrustedOriginals: ProblemSource = async ({ prisma }, clusterI
     problems.push(...describeUnjudged(clusterId, others), ...others.flatMap(describeMoved));
     if (refused.length === 0) continue;
     const hasTrustedName = await loadNameCheck(prisma, clusterId);
-    problems.push(...refused.map((row) => describeRefused(row, hasTrustedName(row))));
+    const cluster = await readClusterEvaluation({ store, clock }, clusterId);
+    for (const row of refused)
+      problems.push(warnOfUntrustedNamesake(describeRefused(row, hasTrustedName(row)), row, cluster));
   }
   return problems;
 };
@@ -82,13 +86,13 @@ function describeRefused(row: TemplateRow, hasTrustedName: boolean): Problem {
     kind: 'UNVERIFIED',
     code: 'UNTRUSTED',
     subject,
-    message: `${guest} is not used or copied. ${row.integrityDetail}`,
+    message: `${guest} is not looked up or copied. ${row.integrityDetail}`,
   } as const;
   if (obstacle)
     return createProblem(row, {
       ...common,
       title: 'Template waits for a permission check',
-      summary: `${guest} is not used yet. Template Hub cannot tell who may change it, because ${obstacleReasons[obstacle]}`,
+      summary: `${guest} is not looked up yet. Template Hub cannot tell who may change it, because ${obstacleReasons[obstacle]}`,
       remedies: [suggestForObstacle(row.clusterId ?? '', obstacle), suggestAdoption(row)],
     });
   const reason = isClosed
@@ -99,21 +103,18 @@ function describeRefused(row: TemplateRow, hasTrustedName: boolean): Problem {
       ...common,
       severity: 'INFO',
       title: 'Template untrusted',
-      summary: `${guest} is not used or copied, because ${reason}`,
+      summary: `${guest} is not looked up or copied, because ${reason}`,
       remedies: [createRemedy('If it is meant for its owner alone, leave it as it is'), suggestAdoption(row)],
     });
   return createProblem(row, {
     ...common,
     title: 'Untrusted template has a trusted name',
-    summary: `${guest} has the name or family of a trusted template, but is not used, because ${reason}`,
+    summary: `${guest} has the name or family of a trusted template, but no lookup returns it, because ${reason}`,
     // The first remedy is run without knowledge of the disk's content.
     remedies: [
       createRemedy('Find out who made it and what it holds'),
       suggestAdoption(row),
-      createRemedy(
-        'If it is unrelated, give it a name of its own',
-        createRenameStep({ ...row, name: 'own' }),
-      ),
+      suggestOwnName(row),
     ],
   });
 }

@@ -80,6 +80,8 @@ const slowWorkMs = 45 * 60_000;
 /** Each method returns once Proxmox has finished its task, and tells the observer what should be served now. */
 export class Administrator {
   readonly lab: Lab;
+  /** Whether replicas have the very name of their original. */
+  readonly sharesNames: boolean;
   readonly #kind: GuestKind;
   readonly #isSlow: boolean;
   readonly #headline: HeadlineWatch | undefined;
@@ -89,6 +91,7 @@ export class Administrator {
 
   constructor(lab: Lab, { kind, replicaSuffix, isSlow = false, headline }: Habits) {
     this.lab = lab;
+    this.sharesNames = replicaSuffix === '';
     this.#kind = kind;
     this.#isSlow = isSlow;
     this.#headline = headline;

@@ -194,7 +194,10 @@ function chooseCommands(problem: Problem, decision: Decision): string[] {
   const removal =
     decision === 'remove' ? problem.remedies.find((remedy) => remedy.deletesLastCopies) : undefined;
   // In an accident, another pool's template is a stranger's. Nobody moves it in, or makes way for it while ours is wanted.
-  if (findRemedy(problem, 'pool')) return listRemedyCommands(removal);
+  if (findRemedy(problem, 'pool'))
+    return removal
+      ? listRemedyCommands(removal)
+      : problem.commands.filter((command) => / set \d+ /.test(command));
   const wanted = decision === 'adopt' ? findRemedy(problem, 'adopt', 'recover') : removal;
   return wanted ? listRemedyCommands(wanted) : problem.commands;
 }

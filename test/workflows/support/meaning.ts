@@ -112,6 +112,11 @@ export async function expectCalm(admin: Administrator, meant: Template): Promise
   deepEqual(await admin.listWarnings(), [], 'No warning may remain');
 }
 
+/** Like `expectCalm`, beside other originals with the name. They are a warning only if replicas have that very name. */
+export function expectCalmBeside(admin: Administrator, meant: Template, code: ProblemCode): Promise<void> {
+  return admin.sharesNames ? expectMeaning(admin, meant, code) : expectCalm(admin, meant);
+}
+
 function mentions({ message }: Problem, subject: string | number): boolean {
   return new RegExp(`\\b${subject}\\b`).test(message);
 }

@@ -20,6 +20,8 @@ export interface Workflow extends LabSettings, Expectations {
   readonly hasBackup?: boolean;
   /** Whether the headline is checked only once things have settled, usually because it must cause warnings. */
   readonly isAccident?: boolean;
+  /** Whether an old original outlasts its rebuild for a while. That is a warning if replicas have its name. */
+  readonly buildsBeside?: boolean;
   /** Whether each installation and test takes 45 minutes. */
   readonly isSlow?: boolean;
   /** Throws if users do not get what they expect. */
@@ -82,7 +84,11 @@ export async function runWorkflow(
   const policy = { ...workflow.policy, ...(namePattern === '<name>' && { namePattern }) };
   const lab = await openLab({ ...workflow, policy });
   try {
-    const headline = workflow.isAccident ? undefined : new HeadlineWatch(lab, workflow);
+    const { warnings = [], buildsBeside } = workflow;
+    const declared = buildsBeside && namePattern === '<name>' ? [...warnings, 'SAME_NAME_OLDER'] : warnings;
+    const headline = workflow.isAccident
+      ? undefined
+      : new HeadlineWatch(lab, { ...workflow, warnings: declared });
     const replicaSuffix = namePattern.replace('<name>', '');
     const admin = new Administrator(lab, { kind, replicaSuffix, isSlow: workflow.isSlow, headline });
     await workflow.run(admin);

@@ -62,7 +62,7 @@ function printUntrusted(
     '',
     [styled('bold', 'Templates that are not trusted')],
     createTable(['vmid', 'template', 'node', 'pool', 'account'], rows),
-    `${reason} They are not used or copied. To trust one, adopt it after the setup:`,
+    `${reason} They are not looked up or copied. To trust one, adopt it after the setup:`,
     ...describeCommands(
       refused.map(({ vmid }) => `template-hub template adopt ${vmid} --cluster ${quoteShell(clusterId)}`),
     ),

@@ -37,6 +37,15 @@ export interface SiteOptions {
   readonly beforeStart?: (simulator: Simulator, clock: ManualClock) => Promise<void>;
 }
 
+const problemFields = 'code severity vmid nodes summary message commands remedies { steps { command } }';
+
+const problemSchema = z.looseObject({
+  code: z.string(),
+  summary: z.string(),
+  message: z.string(),
+  remedies: z.array(z.object({ steps: z.array(z.object({ command: z.string() })) })),
+});
+
 export type NamesakeSite = Awaited<ReturnType<typeof openNamesakeSite>>;
 
 function buildWorld({ moreLabNodes = ['pve3'], moreEdgeNodes, isStandalone }: SiteOptions): WorldInput {
@@ -113,6 +122,11 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
     },
     delete: (vmid: number) => simulator.control({ do: 'remove-guest', vmid, task: true }),
     setPool: (id: string, guests: number[]) => simulator.control({ do: 'set-pool', pool: { id, guests } }),
+    /** Creates a user who has a role on a path. */
+    grant: async (id: string, path: string, role: string) => {
+      await simulator.control({ do: 'set-user', user: { id } });
+      await simulator.control({ do: 'set-acl', acl: { path, id, role } });
+    },
     turnOff: (node: string) => simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } }),
     turnOn: () => simulator.control({ do: 'fault-off', kind: 'node-off' }),
     /** Lets the server react, and then lets some hours pass. */
@@ -131,6 +145,14 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
         images.push(vmid && readImage(vmid, clusterId));
       }
       return images;
+    },
+    findProblem: async (code: string) => {
+      const problems = await hub.query(
+        `{ result: problems { ${problemFields} } }`,
+        {},
+        problemSchema.array(),
+      );
+      return problems.find((problem) => problem.code === code);
     },
     /** Lists the codes of the problems that are more than a note. */
     listWarnings: async () => {
