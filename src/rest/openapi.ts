@@ -16,7 +16,7 @@ const schemas = {
   Template: templateRow,
   Templates: z.array(templateRow).describe('Templates sorted by ascending ID.'),
   NodeMap: nodesResponse.describe('The nodes that host an original template or its replicas.'),
-  Channel: channelResponse.describe('The template to clone for the requested family and channel.'),
+  Channel: channelResponse.describe('The template to clone for the requested name or channel.'),
   Stats: statsResponse.describe(
     'Template counts. Each template is counted in only one category, so a replica of a class template counts as a class template.',
   ),
@@ -42,6 +42,19 @@ export function describeRestApi(basePath = '/'): OpenApiDocument {
   };
 }
 
+const lookupFailures = {
+  404: describeResponse(
+    'Error',
+    'The family, channel or node does not exist, or the requested template version is not available on the node.',
+  ),
+  409: describeResponse('Error', 'Different templates have the requested name.'),
+  410: describeResponse('Error', 'The requested template version has been revoked.'),
+  503: describeResponse(
+    'Error',
+    'The template is expected to arrive, or Proxmox cannot clone it on the node at present. Retry after the delay in the Retry-After header.',
+  ),
+};
+
 function describePaths(): OpenApiDocument['paths'] {
   return {
     '/api/families/{family}/channels/{channel}': describeRead({
@@ -54,18 +67,21 @@ function describePaths(): OpenApiDocument['paths'] {
         ...describeQuery(channelParameters),
       ],
       response: 'Channel',
-      others: {
-        404: describeResponse(
-          'Error',
-          'The family, channel or node does not exist, or the requested template version is not available on the node.',
+      others: lookupFailures,
+    }),
+    '/api/templates/resolve/{name}': describeRead({
+      operationId: 'resolveTemplateName',
+      summary:
+        'Find the template to clone for a given name and node. Returns only the VMID if text/plain is requested.',
+      parameters: [
+        describePathParameter(
+          'name',
+          'Name of a template, an alias, or a family with an optional `@channel`.',
         ),
-        409: describeResponse('Error', 'Different templates have the requested name.'),
-        410: describeResponse('Error', 'The requested template version has been revoked.'),
-        503: describeResponse(
-          'Error',
-          'The template is expected to arrive, or Proxmox cannot clone it on the node at present. Retry after the delay in the Retry-After header.',
-        ),
-      },
+        ...describeQuery(channelParameters),
+      ],
+      response: 'Channel',
+      others: lookupFailures,
     }),
     '/api/templates': describeRead({
       operationId: 'listTemplates',

@@ -40,7 +40,7 @@ export const listParameters = clusterParameters.extend({
   class_id: integer.optional().describe('Filter by class ID.'),
 });
 
-/** Parameters of GET /api/families/{family}/channels/{channel}. */
+/** Parameters of the two lookup routes. */
 export const channelParameters = z.object({
   node: text.optional().describe('Node on which the clone will be created.'),
   cluster_id: text

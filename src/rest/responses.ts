@@ -173,7 +173,7 @@ export const listResult = z.object({
 /** GraphQL result of `documents.byName`. */
 export const byNameResult = z.object({ templatesByName: listedTemplates });
 
-/** Response body of /api/families/{family}/channels/{channel}. */
+/** Response body of the two lookup routes. */
 export const channelResponse = z.object({
   family: z.string(),
   version: z
@@ -219,7 +219,7 @@ const statusByReason: Readonly<Record<string, number>> = {
 export function readChannel(data: unknown): ChannelLookup {
   const { family, version, template, reason, reasonCode } = channelResult.parse(data).resolveTemplate;
   if (template) return { found: { family, version, ...template } };
-  // The route addresses every name as a family.
+  // The routes address every name as a family.
   const code = reasonCode === 'TEMPLATE_NOT_FOUND' ? 'FAMILY_NOT_FOUND' : (reasonCode ?? 'NOT_ON_NODE');
   return {
     status: statusByReason[code] ?? 404,

@@ -1,5 +1,6 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import type { ExecutionResult } from 'graphql';
+import { parseLookupName } from '../domain/lookup-name.ts';
 import { documents } from './documents.ts';
 import {
   channelParameters,
@@ -53,12 +54,13 @@ export interface RestRoute {
   };
 }
 
-/** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
+/** The REST routes by URL: four from the legacy API and two that look up the template to clone. */
 export const restRoutes: Readonly<Record<string, RestRoute>> = {
   '/api/templates': createRoute(readListFilter, listTemplates),
   '/api/templates/nodes': createRoute(readOriginal, showNodes),
   '/api/templates/stats': createRoute(readCluster, showStats),
   '/api/templates/by-name/:name': createRoute(readTemplateName, listByName),
+  '/api/templates/resolve/:name': createRoute(readNameRequest, showChannel),
   '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
 };
 
@@ -119,8 +121,11 @@ async function listTemplates(where: Variables, execute: Execute): Promise<RestRe
 }
 
 function readTemplateName(request: RestRequest): Variables {
-  const name = decodeName(request.path.slice(request.path.lastIndexOf('/') + 1));
-  return { name, ...readCluster(request) };
+  return { name: readLastSegment(request), ...readCluster(request) };
+}
+
+function readLastSegment({ path }: RestRequest): string {
+  return decodeName(path.slice(path.lastIndexOf('/') + 1));
 }
 
 async function listByName(variables: Variables, execute: Execute): Promise<RestResponse> {
@@ -155,12 +160,21 @@ interface ChannelRequest {
   readonly asText: boolean;
 }
 
-function readChannelRequest({ path, query, accept }: RestRequest): ChannelRequest {
+function readNameRequest(request: RestRequest): ChannelRequest {
+  const { name: family, channel } = parseLookupName(readLastSegment(request));
+  return readLookup(request, { family, channel });
+}
+
+function readChannelRequest(request: RestRequest): ChannelRequest {
+  const [, family = '', channel = ''] =
+    /^\/api\/families\/([^/]*)\/channels\/([^/]*)$/.exec(request.path) ?? [];
+  return readLookup(request, { family: decodeName(family), channel: decodeName(channel) });
+}
+
+function readLookup({ query, accept }: RestRequest, subject: Variables): ChannelRequest {
   const { node, cluster_id: clusterId } = readParameters(channelParameters, query);
   if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');
-  const [, family = '', channel = ''] = /^\/api\/families\/([^/]*)\/channels\/([^/]*)$/.exec(path) ?? [];
-  const variables = { family: decodeName(family), channel: decodeName(channel), node, clusterId };
-  return { variables, asText: prefersText(accept) };
+  return { variables: { ...subject, node, clusterId }, asText: prefersText(accept) };
 }
 
 /** Seconds after which a client should repeat a lookup that was answered with 503. */

@@ -62,10 +62,10 @@ function parseStable(json: string): unknown {
 }
 
 test.each([
-  { file: 'README.md', requests: 8, mutates: true },
+  { file: 'README.md', requests: 9, mutates: true },
   { file: 'test/docs/stable-core.md', requests: 7, mutates: true },
   { file: 'docs/reference/graphql.md', requests: 12, mutates: true },
-  { file: 'docs/reference/rest.md', requests: 7, mutates: false },
+  { file: 'docs/reference/rest.md', requests: 8, mutates: false },
 ])('the examples of $file work in the demo', async ({ file, requests, mutates }) => {
   const demo = await startDemo();
   onTestFinished(() => demo.close());

@@ -83,6 +83,7 @@ test('the OpenAPI document lists every route with its parameter types', () => {
     },
     '/api/templates/by-name/{name}': { name: 'string', ...cluster },
     '/api/templates/nodes': { ...cluster, vmid: 'integer' },
+    '/api/templates/resolve/{name}': { name: 'string', node: 'string', cluster_id: 'string' },
     '/api/templates/stats': cluster,
   });
 });

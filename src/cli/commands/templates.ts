@@ -22,12 +22,12 @@ import {
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt, registerDiscardEdits } from './adoption.ts';
-import { hasLookupResult, locateCluster } from './clusters/locate.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 import { resolveOriginal } from './originals.ts';
 import { registerRecover } from './recovery.ts';
 import { registerClones } from './template-clones.ts';
 import { registerHistory } from './template-history.ts';
+import { registerResolve } from './template-resolve.ts';
 import { describeTemplateStatus, fetchTemplateStatus } from './template-status.ts';
 
 interface ListOptions extends ClusterOptions {
@@ -230,60 +230,6 @@ async function printNodes(
     writeLine(
       context.stderr,
       `Other clusters also have an original with VMID ${reference}: ${others} (select one with --cluster)`,
-    );
-}
-
-const resolveDocument = graphql(`
-  query ($family: String!, $channel: String!, $node: String, $clusterId: String) {
-    resolveTemplate(name: $family, channel: $channel, node: $node, clusterId: $clusterId) {
-      family: requested
-      version
-      vmid
-      node
-      clusterId
-      reasonCode
-      reason
-    }
-  }
-`);
-
-/** Registers `template-hub template resolve`, which prints only a VMID for use in scripts. */
-function registerResolve(group: Command, context: CliContext): void {
-  const resolve = group
-    .command('resolve')
-    .description('look up a family or template by name and print the VMID to clone from')
-    .argument('<name>', 'template, alias, or family with an optional @channel or @version (default: @latest)')
-    .option('--node <name>', 'target node for the clone')
-    .option('--cluster <id>', 'target cluster for the clone')
-    .addHelpText(
-      'after',
-      '\nExample:\n  qm clone $(template-hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
-    );
-  addApiOptions(resolve).action((name: string, options: ListOptions) => printVmid(name, options, context));
-}
-
-async function printVmid(name: string, options: ListOptions, context: CliContext): Promise<void> {
-  const { node, cluster } = options;
-  const [family = '', ...rest] = name.split('@');
-  const channel = rest.join('@') || 'latest';
-  const found = await withApi(options, context, async (api) => {
-    const resolve = async (clusterId?: string) =>
-      (await api.request(resolveDocument, { family, channel, node, clusterId })).resolveTemplate;
-    const direct = (node ?? cluster) === undefined ? undefined : await resolve(cluster);
-    if (direct && direct.reasonCode !== 'NODE_AMBIGUOUS') return direct;
-    return resolve(await locateCluster(api, [name], { cluster, has: hasLookupResult }));
-  });
-  if (found.vmid === null)
-    throw new CommandFailed(
-      found.reasonCode ?? 'TEMPLATE_NOT_FOUND',
-      found.reason ?? 'No matching template found.',
-    );
-  if (options.json) writeJson(context.stdout, found);
-  else writeLine(context.stdout, String(found.vmid));
-  if (!options.json && node !== undefined && found.node !== node)
-    writeLine(
-      context.stderr,
-      `The template is on shared storage. Clone it on ${found.node} with --target ${node}.`,
     );
 }
 

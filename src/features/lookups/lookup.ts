@@ -53,13 +53,15 @@ export async function lookUpTemplate(
 ): Promise<Resolution> {
   const attempt = () => ('vmid' in request ? lookUpVmid(context, request) : lookUpName(context, request));
   const first = await attempt();
-  if (!unavailableReasons.has(first.resolution.reasonCode)) return first.resolution;
+  const isBlocked = first.resolution.reasonCode === 'NOT_CLONEABLE';
+  if (!isBlocked && !unavailableReasons.has(first.resolution.reasonCode)) return first.resolution;
   const explained = await first.explain();
-  if (explained.reasonCode === 'NOT_CLONEABLE') return explained;
+  // The blocker stays the reason, even if a copy is about to end it.
+  if (explained.isPending) return isBlocked ? { ...first.resolution, isPending: true } : explained;
   // Look again, because a copy may have finished between the first attempt and its explanation. The client would
   // otherwise get a permanent failure for a template that exists.
   const { resolution } = await attempt();
-  return resolution.instance ? resolution : explained;
+  return resolution.instance || isBlocked ? resolution : explained;
 }
 
 async function lookUpName(context: ChannelContext, requested: ResolutionRequest): Promise<Attempt> {

@@ -27,7 +27,7 @@ export const storedFields: Readonly<Record<string, string>> = {
   CurrentOriginal: 'handMadeVmids original',
   NodeDistribution: 'clusterId clusterIp nodes original otherClusters remoteCopies templateName templateVmid',
   NodeInstance: 'cloneable isOriginal lastVerifiedAt name node template vmid',
-  TemplateResolution: 'clusterId node reason reasonCode requested template version vmid',
+  TemplateResolution: 'clusterId isPending node reason reasonCode requested template version vmid',
 
   Stats: `classTemplates missingTemplates originalTemplates previousImageBytes replicaBytes replicaTemplates
     templatesByCluster templatesByNode templatesByState totalBytes totalTemplates`,

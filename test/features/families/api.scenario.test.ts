@@ -191,6 +191,25 @@ test.each([
   expect([response.status, JSON.parse(response.text)]).toMatchObject([status, body]);
 });
 
+test.each([
+  ['kali', 'kali/channels/latest', 'node=pve2', 200],
+  ['alpine@1.0', 'alpine/channels/1.0', 'cluster_id=cluster1', 200],
+  ['alpine%401.1', 'alpine/channels/1.1', 'node=pve2', 410],
+  ['arch', 'arch/channels/latest', 'node=pve2', 404],
+  ['both-types', 'both-types/channels/latest', 'node=pve2', 409],
+  ['kali', 'kali/channels/latest', '', 400],
+])('/api/templates/resolve/%s answers like /api/families/%s?%s', async (name, channel, query, status) => {
+  await saveFamily();
+  await revokeNewest();
+  for (const accept of ['application/json', 'text/plain']) {
+    const response = await fetch(`${hub.url}/api/templates/resolve/${name}?${query}`, {
+      headers: { accept },
+    });
+    const { text } = await get(`${channel}?${query}`, { accept });
+    expect([response.status, await response.text()]).toEqual([status, text]);
+  }
+});
+
 test('a channel lookup does not return a template from a cluster that was removed from the configuration', async () => {
   await saveFamily();
   const document =

@@ -170,6 +170,8 @@ export const routes: Readonly<Record<string, RequestBuilder<string>>> = {
   '/api/templates': () => '/api/templates',
   '/api/templates/by-name/:name': () => '/api/templates/by-name/same-name',
   '/api/templates/nodes': ({ vmid }) => `/api/templates/nodes?vmid=${vmid}`,
+  '/api/templates/resolve/:name': ({ clusterId }) =>
+    `/api/templates/resolve/family-of-${clusterId}@1?cluster_id=${clusterId}`,
   '/api/templates/stats': () => '/api/templates/stats',
   '/auth/callback': () => '/auth/callback?code=x&state=x',
   '/auth/login': () => '/auth/login',

@@ -55,6 +55,7 @@ describe('while authentication is off', () => {
         '/auth/session',
         '/openapi.json',
         '/api/families/a/channels/b',
+        '/api/templates/resolve/a?node=b',
         '/graphql?/metrics',
       ].map((path) => fetch(hub.url + path)),
     ]);

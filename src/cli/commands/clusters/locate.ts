@@ -1,4 +1,5 @@
 /** Chooses the cluster of a command: `--cluster` is not needed if only one cluster has the name or VMID. */
+import { parseLookupName } from '../../../domain/lookup-name.ts';
 import type { ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import type { TemplateReference } from '../../arguments.ts';
@@ -107,8 +108,7 @@ const lookupDocument = graphql(`
 
 /** Finds what a lookup finds for `name` or `name@channel`, even if it cannot be cloned at the moment. */
 export const hasLookupResult: Probe = async (api, clusterId, reference) => {
-  const [name = '', ...rest] = String(reference).split('@');
-  const channel = rest.join('@') || 'latest';
+  const { name, channel } = parseLookupName(String(reference));
   const { reasonCode } = (await api.request(lookupDocument, { clusterId, name, channel })).resolveTemplate;
   return reasonCode === null || reasonCode === 'NOT_CLONEABLE' || reasonCode === 'NAME_AMBIGUOUS';
 };

@@ -61,7 +61,7 @@ function selectTemplate(
 /** Tells the client to repeat a failed lookup. `wait` is a sentence that says what the lookup waits for. */
 export function toRetryLater({ name, version }: Resolution, wait: string): Resolution {
   const reason = `${describe(name, version)} cannot be cloned yet. ${wait} Try again later.`;
-  return { name, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason };
+  return { name, version, instance: null, reasonCode: 'NOT_CLONEABLE', reason, isPending: true };
 }
 
 type ResolutionFailure = readonly [ResolutionReason, string];

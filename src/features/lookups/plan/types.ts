@@ -129,4 +129,6 @@ export interface Resolution {
   readonly instance: ServableTemplate | null;
   readonly reasonCode: ResolutionReason | null;
   readonly reason: string | null;
+  /** Set if the lookup failed only because the template has not arrived yet. */
+  readonly isPending?: boolean;
 }

@@ -33,7 +33,8 @@ interface WaitFacts {
   /** Undefined if any node of the cluster will do. */
   readonly node: string | undefined;
   /** The cluster's replicas that are orphaned or have the requested name. */
-  readonly replicas: readonly (SnapshotTemplate & Pick<TemplateRow, 'orphanedAt' | 'sourceProfile'>)[];
+  readonly replicas: readonly (SnapshotTemplate &
+    Pick<TemplateRow, 'orphanedAt' | 'sourceProfile' | 'sourceNode'>)[];
   readonly findFamily?: FamilyLookup;
   /** The current time in epoch milliseconds. */
   readonly now: number;
@@ -104,9 +105,11 @@ function explainReadiness(subject: LookupSubject, facts: WaitFacts): string | un
 }
 
 function explainMissingOriginal(subject: LookupSubject, facts: WaitFacts): string | undefined {
-  const { evaluation, cluster, replicas, findFamily, now } = facts;
+  const { evaluation, cluster, node, replicas, findFamily, now } = facts;
   const orphan = replicas
     .filter((row) => isInWaitingPeriod(row, now))
+    // A rebuild reaches an excluded node only if it is made there.
+    .filter((row) => !node || !findNodeExclusion(cluster.policy, node) || row.sourceNode === node)
     .filter((row) => !evaluation.revoked.has(getBuildKey(row)) && !cluster.retiredOrphans.has(row.vmid))
     .find((row) => {
       const lost = readLostProfile(row);

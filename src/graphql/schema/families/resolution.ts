@@ -63,6 +63,11 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
       nullable: true,
       description: 'Code that indicates why no template is available. Null on success.',
     }),
+    isPending: t.boolean({
+      description:
+        'Whether the template is expected to arrive, because a copy is planned or in progress, or a rebuild may be under way. False on success, and if only an outage prevents the clone.',
+      resolve: ({ isPending = false }) => isPending,
+    }),
     reason: t.exposeString('reason', {
       nullable: true,
       description: 'Message that explains why no template is available. Null on success.',

@@ -4,6 +4,7 @@ import { evaluateCluster } from '../../../../src/features/placements/evaluate.ts
 import { buildSnapshot, evaluate, original, replica, type World } from '../../placements/world.ts';
 
 const orphan = replica(1, 3, { state: 'ORPHANED', versionId: 1 });
+const lostAtStart = { orphanedAt: new Date(0), sourceProfile: null, sourceNode: 'pve1' };
 
 test.each<[string, boolean, Partial<World>]>([
   ['a planned copy', true, {}],
@@ -18,7 +19,7 @@ test.each<[string, boolean, Partial<World>]>([
   const snapshot = buildSnapshot({ templates: [original(1)], newWork: 'IMMINENT', ...change });
   const cluster = evaluateCluster(snapshot.cluster, snapshot.catalog);
   const evaluation = { ...snapshot.catalog, clusters: [cluster] };
-  const replicas = cluster.orphans.map((row) => ({ ...row, orphanedAt: new Date(0), sourceProfile: null }));
+  const replicas = cluster.orphans.map((row) => ({ ...row, ...lostAtStart }));
   const facts = { evaluation, cluster, node: 'pve2', replicas, now: 0 };
   for (const subject of [
     { name: 'deb-1' },
@@ -34,7 +35,7 @@ test.each<[string, World, number]>([
   ['an original that has been missing for three hours', { templates: [orphan] }, 3 * 3_600_000],
 ])('a lookup does not wait for %s', (_title, world, now) => {
   const { cluster, evaluation } = evaluate({ ...world, newWork: 'IMMINENT' });
-  const replicas = cluster.orphans.map((row) => ({ ...row, orphanedAt: new Date(0), sourceProfile: null }));
+  const replicas = cluster.orphans.map((row) => ({ ...row, ...lostAtStart }));
   expect(
     explainWait({ name: 'deb-1' }, { evaluation, cluster, node: 'pve2', replicas, now }),
   ).toBeUndefined();
