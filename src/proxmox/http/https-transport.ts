@@ -1,4 +1,4 @@
-import got, { RequestError } from 'got';
+import got, { RequestError, type PlainResponse, type Request } from 'got';
 import { defaultProxmoxPort } from '../../domain/defaults.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
@@ -77,20 +77,15 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
     followRedirect: false,
     // `decodeBody` decompresses instead, so that both the compressed and the decompressed size are limited.
     decompress: false,
-    responseType: 'buffer',
   });
 
   async function transport({ method, path, headers, upload, body: form, signal }: TransportRequest) {
     const body = upload ?? form;
-    const excess = new AbortController();
-    const either = signal ? AbortSignal.any([signal, excess.signal]) : excess.signal;
     try {
-      const exchange = client(`${origin}${path}`, { method, headers: { ...headers }, body, signal: either });
-      void exchange.on('downloadProgress', ({ transferred }) => {
-        if (transferred > responseLimits.bytes) excess.abort();
-      });
-      const response = await exchange;
-      const text = await decodeBody(response.body, response.headers['content-encoding']);
+      const exchange = client.stream(`${origin}${path}`, { method, headers, body, signal });
+      if (body === undefined && method !== 'GET') exchange.end();
+      const { response, bytes } = await receive(exchange);
+      const text = await decodeBody(bytes, response.headers['content-encoding']);
       return {
         status: response.statusCode,
         reason: response.statusMessage ?? '',
@@ -101,11 +96,28 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
       };
     } catch (error) {
       signal?.throwIfAborted();
-      throw excess.signal.aborted ? responseTooLargeError() : toTransportError(error);
+      throw toTransportError(error);
     }
   }
 
   return { transport, close: () => agent.destroy() };
+}
+
+/** Collects a response, up to the size limit. A stream takes less CPU time than got's promise. */
+function receive(exchange: Request): Promise<{ response: PlainResponse; bytes: Buffer }> {
+  return new Promise((resolve, reject) => {
+    const chunks: Buffer[] = [];
+    let size = 0;
+    exchange.on('error', reject);
+    exchange.on('data', (chunk: Buffer) => {
+      chunks.push(chunk);
+      size += chunk.length;
+      if (size > responseLimits.bytes) exchange.destroy(responseTooLargeError());
+    });
+    exchange.once('response', (response: PlainResponse) => {
+      exchange.once('end', () => resolve({ response, bytes: Buffer.concat(chunks) }));
+    });
+  });
 }
 
 /**
@@ -118,6 +130,5 @@ function toTransportError(error: unknown): TransportError {
     return new TransportError({ phase: 'exchange', code: 'BROKEN', message: describeError(error) });
   }
   if (error.cause instanceof TransportError) return error.cause;
-  const code = error.code === 'ERR_BODY_PARSE_FAILURE' ? 'ECONNRESET' : error.code;
-  return new TransportError({ phase: 'exchange', code, message: error.message });
+  return new TransportError({ phase: 'exchange', code: error.code, message: error.message });
 }
