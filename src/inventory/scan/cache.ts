@@ -17,6 +17,8 @@ export interface ScanSummary {
   readonly rows: number;
   /** See `fingerprintResources`. */
   resources: string;
+  /** The digest of a response in which a poll has found no change (see `pollTemplateResources`). */
+  unchangedDigest?: string;
   /**
    * The VMIDs of all templates. The list shows a deletion at once, but a new template only with the next statistics
    * update (`pvestatd` in pve-manager).

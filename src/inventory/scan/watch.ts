@@ -1,7 +1,7 @@
 /** Detects, with three requests, whether a cluster's templates, nodes or storages have changed since its last scan. */
 import { digest } from '../../lib/digest.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listTemplateResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { pollTemplateResources, type ClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { hasSucceeded, listClusterTasks, type TaskStatus } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -81,15 +81,17 @@ export async function detectChange(
   client: ProxmoxClient,
   { cache, pollIndex, signal }: { cache: TemplateCache; pollIndex: number; signal?: AbortSignal },
 ): Promise<boolean> {
-  const { vmids = [], gone = [] } = cache.lastScan ?? {};
-  const resources = await listTemplateResources(client, { vmids: new Set([...vmids, ...gone]), signal });
+  const { vmids = [], gone = [], unchangedDigest: knownDigest } = cache.lastScan ?? {};
+  const list = await pollTemplateResources(client, {
+    vmids: new Set([...vmids, ...gone]),
+    knownDigest,
+    signal,
+  });
   const tasks = await ignoreProxmoxError(listClusterTasks(client, { signal }));
   const last = cache.lastScan;
   if (last === undefined) return true;
-  const listed = new Set(resources.guests.map(({ vmid }) => vmid));
-  const isListChanged =
-    fingerprintResources(resources, last.gone) !== last.resources ||
-    last.vmids.some((vmid) => !listed.has(vmid));
+  const isListChanged = list.resources !== undefined && differsFromScan(list.resources, last);
+  if (list.resources && !isListChanged) last.unchangedDigest = list.digest;
 
   if (tasks && (await expireChangedOriginals(client, { cache, last, tasks, signal }))) return true;
 
@@ -100,6 +102,14 @@ export async function detectChange(
   if (config === undefined || config.digest === original.digest) return isListChanged;
   noteEvent(cache, 'guests-changed', { vmids: [original.vmid] });
   return true;
+}
+
+function differsFromScan(resources: ClusterResources, last: ScanSummary): boolean {
+  const listed = new Set(resources.guests.map(({ vmid }) => vmid));
+  return (
+    fingerprintResources(resources, last.gone) !== last.resources ||
+    last.vmids.some((vmid) => !listed.has(vmid))
+  );
 }
 
 interface TaskPoll {

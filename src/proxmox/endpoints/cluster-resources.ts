@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { compareStrings } from '../../lib/compare.ts';
+import { digest } from '../../lib/digest.ts';
 import type { ProxmoxClient } from '../client.ts';
 import type { GuestKind } from '../guests/address.ts';
 import { get, type CallOptions } from '../http/call.ts';
@@ -125,16 +126,46 @@ export function listTemplateResources(
   client: ProxmoxClient,
   { vmids, ...options }: CallOptions & { vmids: ReadonlySet<number> },
 ): Promise<ClusterResources> {
+  const response = z.preprocess((rows) => selectTemplateRows(rows, vmids), resourcesResponse);
+  return client.call(get('/cluster/resources', response, options));
+}
+
+/**
+ * Works like `listTemplateResources`, and adds a digest of the response without its usage figures and content types.
+ * If that is `knownDigest`, nothing is validated and `resources` is undefined.
+ */
+export async function pollTemplateResources(
+  client: ProxmoxClient,
+  { vmids, knownDigest, ...options }: CallOptions & { vmids: ReadonlySet<number>; knownDigest?: string },
+): Promise<{ digest?: string; resources?: ClusterResources }> {
+  let found: string | undefined;
+  const isKnown = () => found !== undefined && found === knownDigest;
+  const response = z.preprocess((all) => {
+    const rows = selectTemplateRows(all, vmids);
+    found = Array.isArray(rows) ? digest(rows.map(formatSteadyValues).sort()) : undefined;
+    return isKnown() ? [] : rows;
+  }, resourcesResponse);
+  const resources = await client.call(get('/cluster/resources', response, options));
+  return { digest: found, resources: isKnown() ? undefined : resources };
+}
+
+function selectTemplateRows(rows: unknown, vmids: ReadonlySet<number>): unknown {
   const isNeeded = (found: unknown) => {
     if (typeof found !== 'object' || found === null || !('vmid' in found)) return true;
     // `template` is 0 or 1, as a number or a string.
     return vmids.has(Number(found.vmid)) || ('template' in found && Number(found.template) !== 0);
   };
-  const response = z.preprocess(
-    (rows) => (Array.isArray(rows) ? rows.filter(isNeeded) : rows),
-    resourcesResponse,
-  );
-  return client.call(get('/cluster/resources', response, options));
+  return Array.isArray(rows) ? rows.filter(isNeeded) : rows;
+}
+
+/** Content types come in random order, as do the rows. A ZFS storage's size varies with the use of its pool. */
+const guestFields = Object.keys(row.omit({ mem: true, disk: true, content: true }).shape);
+const otherFields = guestFields.filter((field) => field !== 'maxdisk');
+
+function formatSteadyValues(found: unknown): string {
+  if (typeof found !== 'object' || found === null) return '';
+  const fields = 'vmid' in found ? guestFields : otherFields;
+  return JSON.stringify(fields.map((field): unknown => Reflect.get(found, field)));
 }
 
 function toGuest(found: Row): GuestResource[] {
