@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ClusterReader } from '../../../src/inventory/scan/reader.ts';
 import { pollTemplateResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
+import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { simulateCluster } from '../support/simulated-cluster.ts';
 
 test('a poll does not validate a list that differs only in the order of its rows', async () => {
@@ -12,12 +13,12 @@ test('a poll does not validate a list that differs only in the order of its rows
   expect(second).toEqual({ digest: first.digest, resources: undefined });
 });
 
-test.each([
+test.each<Parameters<Simulator['control']>[0]>([
   { do: 'set-guest', vmid: 101, config: { tags: 'new' } },
   { do: 'set-guest', vmid: 101, config: { memory: '4096' } },
   { do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } },
   { do: 'fault-on', fault: { kind: 'storage-offline', storage: 'san' } },
-] as const)('after unchanged polls, every poll reports %j until the next scan', async (change) => {
+])('after unchanged polls, every poll reports %j until the next scan', async (change) => {
   const { run, connect, simulator, clock } = simulateCluster();
   const reader = new ClusterReader(connect());
   // These polls read the configuration of template 100, so only the list can show the change.
