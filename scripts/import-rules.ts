@@ -94,7 +94,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 const sharedPaths = ['../prisma/types.ts', '../package.json', '../bin'];
 
 /** The files behind `ClusterReader`. Code outside `inventory/scan/` asks the reader, or reports an event to it. */
-const readerInternals = /^inventory\/scan\/(cache|confirmation|scanner|schedule|watch)\.ts$/;
+const readerInternals = /^inventory\/scan\/(cache|confirmation|scanner|schedule|volume-changes|watch)\.ts$/;
 
 export interface ImportViolation {
   readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE' | 'WRONG_TIER';

@@ -123,6 +123,22 @@ test('an automatic run removes an old version', async () => {
   expect(await run()).toEqual([9001]);
 });
 
+test('a run whose volumes are as they were listed scans once before it removes anything', async () => {
+  const requests: string[] = [];
+  const { run } = await openDueRemoval({
+    onRequest: ({ method, path }) => void requests.push(`${method} ${path}`),
+  });
+  requests.length = 0;
+  await run();
+  const planning = requests.slice(
+    0,
+    requests.findIndex((request) => request.startsWith('DELETE')),
+  );
+  // Only a scan asks for the cluster's version.
+  expect(planning.filter((request) => request === 'GET /api2/json/version')).toHaveLength(1);
+  expect(planning.some((request) => /content\?content=images$/.test(request))).toBe(true);
+});
+
 test.each([0, -30])(
   'an old version stays if its successor has lost its disk since the last listing (clock moved by %i minutes)',
   async (minutes) => {

@@ -10,10 +10,13 @@ import {
   type ClusterEvaluation,
   type NodePlacement,
 } from '../placements/index.ts';
+import { readPolicy } from './effective-policy.ts';
+import { readPlanInput } from './plan-input.ts';
+import { computeDraft, hasWork } from './plan/draft.ts';
 import { listEarlyRetries, listPlanBlockers, toRemovalBlocker } from './plan/findings.ts';
 import { partitionPlannedRemovals } from './removals.ts';
-import { planScan } from './run.ts';
 import type { ClusterPlan, ScanOptions } from './runtime.ts';
+import { addCopyFacts, computeFinalPlan, confirmWithNodes } from './scan-plans.ts';
 import {
   emitScanEvents,
   getGuardedStore,
@@ -71,11 +74,7 @@ async function refreshBlockers(options: ScanOptions, observation: ClusterObserva
     return;
   }
   try {
-    // Confirming the scan takes time, in which versions and channels may have changed.
-    const result = await planScan(options, observation, async () => {
-      await engine.features.reconcile('families');
-      return false;
-    });
+    const result = await planRecordedScan(options, observation);
     const { blocker } = result.plan;
     if (blocker !== undefined && blocker.code !== 'PAUSED') return;
     await storeBlockers(options, result);
@@ -85,6 +84,21 @@ async function refreshBlockers(options: ScanOptions, observation: ClusterObserva
     const { code, message } = error;
     engine.logger.warn({ clusterId: cluster.id, code }, `Failed to plan after a scan: ${message}`);
   }
+}
+
+/** Plans as a run would, but does not record the confirmation. */
+async function planRecordedScan(options: ScanOptions, scanned: ClusterObservation): Promise<ClusterPlan> {
+  const { engine, cluster } = options;
+  const policy = await readPolicy(engine, cluster.id);
+  const unconfirmed = await readPlanInput(options, { observation: scanned, policy });
+  const draft = computeDraft(unconfirmed);
+  if (!hasWork(draft))
+    return { observation: scanned, policy, ...(await computeFinalPlan(options, unconfirmed)) };
+  const observation = await confirmWithNodes(options, scanned, draft);
+  // Confirming the scan takes time, in which versions and channels may have changed.
+  await engine.features.reconcile('families');
+  const input = await addCopyFacts(options, await readPlanInput(options, { observation, policy }));
+  return { observation, policy, ...(await computeFinalPlan(options, input)) };
 }
 
 /**

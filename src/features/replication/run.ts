@@ -1,11 +1,10 @@
 /**
- * A replication run, from top to bottom: scan → rows → evaluation → plan → steps. The job engine then executes the steps
+ * A replication run, from top to bottom: scan → proof → rows → evaluation → plan → steps. The job engine then executes the steps
  * (`handlers/replica-step.ts`). A dry run is the same up to the plan.
  */
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { PlanFailure, RunHandler, RunRow } from '../../jobs/index.ts';
-import { coversCluster, readClusterEvaluation } from '../placements/index.ts';
-import { postponeUnreadyWork } from './automatic-runs.ts';
+import { coversCluster, readClusterEvaluation, type ReplicationPolicy } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { findFollowUpCopies } from './handlers/leftovers.ts';
 import { createStepToken, toReplicaStepSpec } from './handlers/replica-step.ts';
@@ -28,25 +27,17 @@ import {
 } from './handlers/run-steps.ts';
 import { readPlanInput } from './plan-input.ts';
 import { computeDraft, hasWork, needsConfirmation } from './plan/draft.ts';
-import { automaticTriggers } from './plan/run-start.ts';
 import type { PlanInput } from './plan/types.ts';
 import { readManualRequest, retryReplication } from './requests.ts';
 import type { ClusterPlan, ReplicationRunContext, ReplicationRuntime, ScanOptions } from './runtime.ts';
 import {
   addCopyFacts,
+  computeFinalPlan,
   confirmWithNodes,
   hasExecutableWork,
   listSourceClusters,
-  planWithGate,
 } from './scan-plans.ts';
-import {
-  emitScanEvents,
-  getGuardedStore,
-  readObservation,
-  recordEverywhere,
-  scanOnce,
-  verifyLineage,
-} from './scan.ts';
+import { emitScanEvents, readObservation, recordEverywhere, scanOnce, verifyLineage } from './scan.ts';
 
 /** Creates the handler that plans REPLICATION runs and their follow-up steps. */
 export function createReplicationRunHandler(engine: ReplicationRuntime): RunHandler {
@@ -100,97 +91,69 @@ function loadRunPlan(
   });
 }
 
-/**
- * Records a scan, and computes the plan of a run or a dry run. Rejects if the scan cannot be fully recorded.
- *
- * Volume listings are cached for up to an hour, but a run acts only on volumes that it has listed itself: a source, or
- * the replacement of a template, may have lost a disk since. So may the original of a retired link copy, which is then
- * the last copy. A run with executable work therefore lists them, and scans again.
- */
+/** Records a scan, and computes the plan of a run or a dry run. Rejects if the scan cannot be fully recorded. */
 export function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  const { engine, cluster, request, isRun, signal } = options;
-  const record = async (observation: ClusterObservation) => {
-    const summary = await recordEverywhere(options, { observation });
-    emitScanEvents(options, observation, summary);
-    // A run also waits for names, so that it can remove replaced holders of aliases.
-    await engine.features.reconcile(isRun ? 'names' : 'families');
-    return summary.isRecorded;
-  };
-  const attempt = async () =>
-    planScan(options, await verifyLineage(options, await readObservation(options)), record);
+  const { cluster, request, isRun } = options;
   return cluster.reader.whileScanning(async () => {
     if (request !== undefined) cluster.reader.note('request-made');
-    // Decided before the scan, because a concurrent scan can expire or renew the listings that this one has used.
-    const reusesListings = cluster.reader.hasOlderVolumes();
-    const first = await attempt();
-    if (!isRun) return first;
-    const sources = await listSourceClusters(options, first.plan);
-    if (!reusesListings && sources.length === 0) return first;
-    if (!(await hasExecutableWork(options, first.plan))) return first;
-    for (const source of sources) {
-      source.reader.note('volumes-needed');
-      await scanOnce({ engine, cluster: source, signal });
-    }
-    cluster.reader.note('volumes-needed');
-    return attempt();
+    // Asked before the scan, because a concurrent scan can expire or renew the listings that this one has used.
+    const hasOlderVolumes = cluster.reader.hasOlderVolumes();
+    const planned = await passStages(options);
+    const isOutdated = isRun && (await isOutdatedByVolumes(options, planned, hasOlderVolumes));
+    return isOutdated ? passStages(options) : planned;
   });
 }
 
-/**
- * Turns an observation into a plan. A draft decides whether the observation is good enough, or must be confirmed.
- *
- * @param record - Awaited before each final plan, with the observation that the plan will use. Returns whether it
- *   has recorded it.
- */
-export async function planScan(
-  options: ScanOptions,
-  unconfirmed: ClusterObservation,
-  record: (observation: ClusterObservation) => Promise<boolean>,
-): Promise<ClusterPlan> {
+/** Scans, proves, confirms, records and plans. A draft decides whether the scan is good enough without confirmation. */
+async function passStages(options: ScanOptions): Promise<ClusterPlan> {
+  const scanned = await verifyLineage(options, await readObservation(options));
   const policy = options.policy ?? (await readPolicy(options.engine, options.cluster.id));
-  const recordAndEvaluate = async (observation: ClusterObservation) => {
-    // The recorded rows follow the cluster's own policy, and know nothing of a registration that is only tried.
-    const isRecorded = (await record(observation)) && options.policy === undefined;
-    return readPlanInput(options, { observation, policy, isRecorded });
-  };
-  const draft = computeDraft(await readPlanInput(options, { observation: unconfirmed, policy }));
+  const draft = computeDraft(await readPlanInput(options, { observation: scanned, policy }));
   if (!needsConfirmation(draft, options.request)) {
-    const first = await computeFinalPlan(options, await recordAndEvaluate(unconfirmed));
-    if (!hasWork(first.plan)) return { observation: unconfirmed, policy, ...first };
-    // Unlike the draft, this plan saw the updated families and found work, which must be confirmed like any other.
-    // For example, recording a new version can retire the old one, whose replicas are then removed.
+    const idle = await computeFinalPlan(options, await recordForPlan(options, scanned, policy));
+    // Unlike the draft, this plan has seen the updated families. If it finds work, that must be confirmed too. For
+    // example, recording a new version can retire the old one, whose replicas are then removed.
+    if (!hasWork(idle.plan)) return { observation: scanned, policy, ...idle };
   }
-  const observation = await confirmWithNodes(options, unconfirmed, draft);
-  const input = await addCopyFacts(options, await recordAndEvaluate(observation));
+  const observation = await confirmWithNodes(options, scanned, draft);
+  const input = await addCopyFacts(options, await recordForPlan(options, observation, policy));
   return { observation, policy, ...(await computeFinalPlan(options, input)) };
 }
 
-/**
- * Computes the plan for a recorded scan, and stores the cluster's pending removals. Stores nothing if the whole
- * cluster is blocked, or if `options.policy` is set, which a dry run uses to preview a policy. A run first
- * chooses the previous images, which releases the other replicas of those images.
- */
-async function computeFinalPlan(
+/** Records an observation, waits for what follows from it, and evaluates the result. */
+async function recordForPlan(
   options: ScanOptions,
-  input: PlanInput,
-): Promise<Pick<ClusterPlan, 'plan' | 'postponed'>> {
+  observation: ClusterObservation,
+  policy: ReplicationPolicy,
+): Promise<PlanInput> {
+  const summary = await recordEverywhere(options, { observation });
+  emitScanEvents(options, observation, summary);
+  // A run also waits for names, so that it can remove replaced holders of aliases.
+  await options.engine.features.reconcile(options.isRun ? 'names' : 'families');
+  // The recorded rows follow the cluster's own policy, and know nothing of a registration that is only tried.
+  const isRecorded = summary.isRecorded && options.policy === undefined;
+  return readPlanInput(options, { observation, policy, isRecorded });
+}
+
+/**
+ * Returns whether a run needs a second scan. It acts only on volumes that it has listed itself, because a source, or the
+ * replacement of a template, may have lost a disk since the last listing. If one has changed, the rows are wrong. A
+ * retired link copy is the last copy if its original has lost a disk, which only a scan of that cluster records.
+ */
+async function isOutdatedByVolumes(
+  options: ScanOptions,
+  { plan, observation }: ClusterPlan,
+  hasOlderVolumes: boolean,
+): Promise<boolean> {
   const { engine, cluster, signal } = options;
-  const { observation, policy, facts } = input;
-  const store = getGuardedStore(options);
-  const isAutomatic = automaticTriggers.some((trigger) => trigger === options.trigger);
-  const postponed = isAutomatic ? await postponeUnreadyWork(engine, cluster.id) : undefined;
-  const first = await planWithGate(options, { ...input, postponed });
-  const choice = { observation, policy, store, client: cluster.client, signal, vmids: first.awaitingChoice };
-  const hasChosen = options.isRun && (await engine.planning.keepPreviousImages(choice));
-  const { plan, gate } = hasChosen
-    ? await planWithGate(options, {
-        ...(await readPlanInput(options, { observation, policy, isRecorded: true })),
-        facts,
-        postponed,
-      })
-    : first;
-  if (gate !== undefined && options.policy === undefined) await gate.save(store);
-  return { plan, postponed };
+  const sources = await listSourceClusters(options, plan);
+  if (!hasOlderVolumes && sources.length === 0) return false;
+  if (!(await hasExecutableWork(options, plan))) return false;
+  for (const source of sources) {
+    source.reader.note('volumes-needed');
+    await scanOnce({ engine, cluster: source, signal });
+  }
+  return (await cluster.reader.haveVolumesChanged(observation, signal)) || sources.length > 0;
 }
 
 /**

@@ -3,20 +3,53 @@ import { addGuestAccess, readClusterFacts } from '../../inventory/cluster-facts.
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
 import { coversCluster } from '../placements/index.ts';
+import { postponeUnreadyWork } from './automatic-runs.ts';
+import { readPlanInput } from './plan-input.ts';
 import { computeDraft } from './plan/draft.ts';
 import { reevaluate } from './plan/evaluated-scan.ts';
 import { planReplication } from './plan/planner.ts';
 import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
+import { automaticTriggers } from './plan/run-start.ts';
 import type { Plan, PlanInput } from './plan/types.ts';
 import { partitionPlannedRemovals } from './removals.ts';
-import type { GateDecision, ScanOptions } from './runtime.ts';
-import { verifyLineage } from './scan.ts';
+import type { ClusterPlan, GateDecision, ScanOptions } from './runtime.ts';
+import { getGuardedStore, verifyLineage } from './scan.ts';
+
+/**
+ * Computes the plan for a recorded scan, and stores the cluster's pending removals. Stores nothing if the whole
+ * cluster is blocked, or if `options.policy` is set, which a dry run uses to preview a policy. A run first
+ * chooses the previous images, which releases the other replicas of those images.
+ */
+export async function computeFinalPlan(
+  options: ScanOptions,
+  input: PlanInput,
+): Promise<Pick<ClusterPlan, 'plan' | 'postponed'>> {
+  const { engine, cluster, signal } = options;
+  const { observation, policy, facts } = input;
+  const store = getGuardedStore(options);
+  const isAutomatic = automaticTriggers.some((trigger) => trigger === options.trigger);
+  const postponed = isAutomatic ? await postponeUnreadyWork(engine, cluster.id) : undefined;
+  const first = await planWithGate(options, { ...input, postponed });
+  const choice = { observation, policy, store, client: cluster.client, signal, vmids: first.awaitingChoice };
+  const hasChosen = options.isRun && (await engine.planning.keepPreviousImages(choice));
+  // A previous image gets its name before the other replicas of that image are deleted.
+  if (hasChosen) await engine.features.reconcile('names');
+  const { plan, gate } = hasChosen
+    ? await planWithGate(options, {
+        ...(await readPlanInput(options, { observation, policy, isRecorded: true })),
+        facts,
+        postponed,
+      })
+    : first;
+  if (gate !== undefined && options.policy === undefined) await gate.save(store);
+  return { plan, postponed };
+}
 
 /**
  * Computes a plan and applies the removal gate to it. The gate can hold back a removal, for example until someone
  * approves it. Such a removal moves to `deferredRemovals` and does not count as work.
  */
-export async function planWithGate(
+async function planWithGate(
   options: ScanOptions,
   input: PlanInput,
 ): Promise<{ plan: Plan; gate?: GateDecision; awaitingChoice: number[] }> {

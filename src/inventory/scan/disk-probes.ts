@@ -12,13 +12,19 @@ import { diskContent } from '../../proxmox/storage-types.ts';
 import { toVolumeName } from '../lineage/generation.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import { fingerprintRow, noteOutdated, type TemplateCache } from './cache.ts';
-import { isProbeDue } from './schedule.ts';
-import type { ExpiryInput } from './volumes.ts';
+import { isProbeDue, type ScanInterval } from './schedule.ts';
 
 interface ProbeOptions {
   client: ProxmoxClient;
   cache: TemplateCache;
   signal?: AbortSignal;
+}
+
+interface ProbeInput {
+  guests: readonly GuestResource[];
+  /** The active storages of the online nodes. */
+  storages: readonly StorageResource[];
+  interval: ScanInterval;
 }
 
 /** A disk, and what the last check has found of it: its usage on ZFS, and its creation time elsewhere. */
@@ -34,7 +40,7 @@ interface Probe {
 /** Probes the disks of the templates that are due, and expires the templates that may have changed. */
 export async function expireChangedDisks(
   options: ProbeOptions,
-  { guests, storages, interval }: ExpiryInput,
+  { guests, storages, interval }: ProbeInput,
 ): Promise<void> {
   const { cache, signal } = options;
   const probes = guests
@@ -48,7 +54,7 @@ export async function expireChangedDisks(
 }
 
 /** Lists no probe for a template whose volumes the scan will check anyway, or whose last check has failed. */
-function listProbes(guest: GuestResource, storages: ExpiryInput['storages'], cache: TemplateCache): Probe[] {
+function listProbes(guest: GuestResource, storages: ProbeInput['storages'], cache: TemplateCache): Probe[] {
   const { fingerprint, details } = cache.guests.get(guest.vmid) ?? {};
   if (details?.missingDisks?.length !== 0 || marksCopy(details.marker)) return [];
   if (fingerprint !== fingerprintRow(guest)) return [];

@@ -6,6 +6,7 @@ import { createTemplateCache, noteEvent, type EventScope } from './cache.ts';
 import { confirmObservation, type ConfirmOptions } from './confirmation.ts';
 import type { ClusterEvent } from './freshness.ts';
 import { observeCluster, type ObserveOptions } from './scanner.ts';
+import { haveVolumesChanged } from './volume-changes.ts';
 import { detectChange } from './watch.ts';
 
 export type ReadOptions = Omit<ObserveOptions, 'client' | 'clusterId' | 'cache' | 'clock'>;
@@ -93,6 +94,11 @@ export class ClusterReader {
   /** Returns whether a scan that starts now would rely on an earlier listing of volumes. */
   hasOlderVolumes(): boolean {
     return this.#cache.listings.hasReusable(this.#client.clock.now());
+  }
+
+  /** See `haveVolumesChanged`. */
+  haveVolumesChanged(observation: ClusterObservation, signal?: AbortSignal): Promise<boolean> {
+    return haveVolumesChanged(observation, { client: this.#client, cache: this.#cache, signal });
   }
 
   /** See `readSizes`. */

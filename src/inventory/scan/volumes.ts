@@ -30,10 +30,10 @@ interface VolumeCheck extends VolumeOptions {
   listings: Map<string, Promise<VolumeTimes>>;
 }
 
-export interface ExpiryInput {
-  guests: readonly GuestResource[];
+interface ExpiryInput {
+  guests: readonly Pick<GuestResource, 'vmid' | 'node'>[];
   /** The active storages of the online nodes. */
-  storages: readonly StorageResource[];
+  storages: readonly Pick<StorageResource, 'node' | 'storage'>[];
   interval: ScanInterval;
 }
 
