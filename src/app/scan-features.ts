@@ -2,6 +2,7 @@
 import { reconcileUntrackedGuests, syncScannedMachines } from '../features/classes/index.ts';
 import { createReadinessMonitor } from '../features/doctor/index.ts';
 import {
+  readClusterEvaluation,
   readServedTemplates,
   recordConflictingGuests,
   recordFreeSpaceAfterRollbacks,
@@ -46,6 +47,8 @@ function createScanListeners(options: ScanFeatureOptions): ScanListener[] {
       readPolicy: (clusterId) => readPolicy(options, clusterId),
       loadFamilyLookup: (clusterId) => features.families.loadFamilyLookup(store.prisma, clusterId),
       readServed: (clusterId) => readServedTemplates(options, clusterId),
+      readUpdating: async (clusterId) =>
+        (await readClusterEvaluation(options, clusterId))?.updating ?? new Set(),
       readUse: async (clusterId) => ({
         links: options.links?.some(({ from }) => from === clusterId) ?? false,
         builds: (await features.builds.listSources(store.prisma, clusterId)).length > 0,

@@ -80,7 +80,7 @@ export type StepSpec = CloneStepSpec | RemoveStepSpec | UpdateStepSpec;
 export interface RemovalTarget
   extends
     Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,
-    Pick<RemoveOptionsInput, 'original' | 'cause'> {
+    Pick<RemoveOptionsInput, 'original' | 'cause' | 'detail'> {
   /** The token that the guest's lineage marker must contain. */
   markerToken?: string;
   guestKind: GuestAddress['kind'];
@@ -88,7 +88,7 @@ export interface RemovalTarget
 
 /** Builds the spec of a step that removes a replica or the original template of a retired version. */
 export function toRemoveStepSpec(
-  { guestKind, vmid, node, name, sourceVmid, markerToken, original, cause }: RemovalTarget,
+  { guestKind, vmid, node, name, sourceVmid, markerToken, original, cause, detail }: RemovalTarget,
   token: string,
   recipe: RemoveOptionsInput = {},
 ): RemoveStepSpec {
@@ -100,7 +100,7 @@ export function toRemoveStepSpec(
     node,
     name,
     sourceVmid,
-    recipe: { ...recipe, markerToken, original, cause },
+    recipe: { ...recipe, markerToken, original, cause, detail },
   };
 }
 

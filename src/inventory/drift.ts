@@ -6,7 +6,7 @@
  */
 import type { Template } from '../../prisma/types.ts';
 import { toSettingsWithoutBaseline } from './earlier-forms.ts';
-import { isExposed } from './exposure.ts';
+import { isMisplaced } from './exposure.ts';
 import {
   adaptToCopy,
   checkInheritance,
@@ -310,7 +310,7 @@ function describeMissingDisks(drives: readonly string[]): Drift {
 }
 
 function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): Drift | undefined {
-  return row?.integrity === integrity && !isExposed(row)
+  return row?.integrity === integrity && !isMisplaced(row)
     ? { integrity, integrityCode: row.integrityCode, integrityDetail: row.integrityDetail ?? null }
     : undefined;
 }

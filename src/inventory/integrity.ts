@@ -1,6 +1,6 @@
 import type { Integrity, IntegrityCode } from '../../prisma/types.ts';
 import { checkDrift, followsSource, type DriftRow } from './drift.ts';
-import { checkExposure } from './exposure.ts';
+import { checkAccess } from './exposure.ts';
 import { isDataDisk } from './lineage/generation.ts';
 import type { Lineage, PolicyRules } from './lineage/lineage.ts';
 import {
@@ -19,7 +19,7 @@ import { explainVerdict, passesTrust } from './trust/verdict.ts';
 export interface IntegrityResult {
   integrity: Integrity;
   integrityCode?: IntegrityCode | null;
-  /** The reason why the template is not VERIFIED. May include configuration keys, but never their values. */
+  /** The reason why the template is not VERIFIED, or is being replaced. May include configuration keys, but never their values. */
   integrityDetail: string | null;
 }
 
@@ -46,7 +46,7 @@ const rules: readonly IntegrityRule[] = [
   checkRemoteTrust,
   checkDataDisk,
   checkDrift,
-  checkExposure,
+  checkAccess,
 ];
 
 /**

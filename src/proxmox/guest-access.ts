@@ -7,6 +7,7 @@ import { getAccountUser } from '../domain/account.ts';
 import { digest } from '../lib/digest.ts';
 import type { ProxmoxClient } from './client.ts';
 import {
+  getPermissions,
   listAcl,
   listRoles,
   listUsers,
@@ -14,7 +15,7 @@ import {
   type Permissions,
   type User,
 } from './endpoints/access.ts';
-import { isProxmoxError } from './errors.ts';
+import { ignoreProxmoxError, isProxmoxError } from './errors.ts';
 import { newGuestPath, requiredTo } from './privileges.ts';
 
 interface AccessRules {
@@ -139,11 +140,7 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
   return {
     // Proxmox lists them in varying order.
     digest: digest([entries, roles, users].map((list) => list.map(digest).sort())),
-    vmidsWithEntries: new Set(
-      [...byPath.keys()]
-        .filter((path) => /^\/vms\/\d+$/.test(path))
-        .map((path) => Number(path.slice('/vms/'.length))),
-    ),
+    vmidsWithEntries: new Set(toVmids([...byPath.keys()])),
     listLimitedAccounts: (guest, other = {}) =>
       limitedCache.getOrInsertComputed(toKey(guest, other), () =>
         holders
@@ -165,6 +162,23 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
           .filter(({ account }) => !ownAccounts.includes(account) && !closed.has(account)),
       ),
   };
+}
+
+/**
+ * Lists the VMIDs that have ACL entries for others than the caller. A new guest would inherit them. If the ACL is
+ * unreadable, the caller's own permissions still name the paths that have entries.
+ */
+export async function listGrantedVmids(client: ProxmoxClient, signal?: AbortSignal): Promise<number[]> {
+  const { account = 'root@pam' } = client;
+  const entries = await ignoreProxmoxError(listAcl(client, { signal }));
+  if (!entries)
+    return toVmids(Object.keys((await ignoreProxmoxError(getPermissions(client, { signal }))) ?? {}));
+  const ofOthers = entries.filter(({ id }) => id !== account && id !== getAccountUser(account));
+  return toVmids(ofOthers.map(({ path }) => path));
+}
+
+function toVmids(paths: readonly string[]): number[] {
+  return paths.flatMap((path) => /^\/vms\/(\d+)$/.exec(path)?.[1] ?? []).map(Number);
 }
 
 /** Describes each group that has entries but no members as a user who is only in that group. */

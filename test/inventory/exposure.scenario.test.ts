@@ -108,3 +108,49 @@ test('an exposed replica that must stay is not served again while the permission
   await site.settle();
   expect(await site.resolve('noble', 'pve2')).toBe(safe);
 });
+
+test.each<Record<string, string>>([{ enable: '0' }, { expire: '1' }])(
+  'an account with %j exposes nothing until it can log in',
+  async (closed) => {
+    const site = await openSite();
+    await site.grant('/vms');
+    await site.admin('PUT', `/access/users/${user}`, closed);
+    await site.build('exam');
+    await site.grant('/vms/500', 'NoAccess');
+    await site.settle();
+    await site.expectSettled('exam');
+
+    await site.admin('PUT', `/access/users/${user}`, { enable: '1', expire: '0' });
+    const { stdout } = await site.run();
+    expect(site.listHolders('exam')).toEqual([500]);
+    expect(stdout).toContain(user);
+  },
+);
+
+test('a grant on a replica is a decision, and no new replica inherits one', async () => {
+  const site = await openSite();
+  await site.grant('/vms/100');
+  await site.build('image');
+  const holders = site.listHolders('image');
+  expect(holders.toSorted((a, b) => a - b)).toEqual([101, 102, 500]);
+
+  await site.grant('/vms/101');
+  await site.settle();
+  expect(site.listHolders('image')).toEqual(holders);
+  expect(await site.listProblems()).toMatchObject([{ code: 'REPLICA_GRANT', severity: 'INFO' }]);
+});
+
+test('an empty group only warns of existing replicas, and keeps new ones from being made', async () => {
+  const site = await openSite();
+  await site.admin('POST', '/access/groups', { groupid: 'class' });
+  await site.admin('PUT', '/access/acl', { path: '/vms', groups: 'class', roles: 'PVETemplateUser' });
+  await site.build('exam');
+  await site.admin('PUT', '/access/acl', { path: '/vms/500', groups: 'class', roles: 'NoAccess' });
+  await site.settle();
+  const [, replica = 0, other] = site.listHolders('exam');
+  expect(await site.listProblems()).toMatchObject([{ code: 'REPLICA_EXPOSED', severity: 'WARNING' }]);
+
+  await site.destroy(replica);
+  await site.settle();
+  expect(site.listHolders('exam')).toEqual([500, other]);
+});

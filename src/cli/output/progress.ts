@@ -37,6 +37,7 @@ export interface StepView {
   readonly kind?: string;
   readonly vmid?: number | null;
   readonly removalCause?: string | null;
+  readonly removalDetail?: string | null;
   readonly name: string;
   readonly sourceVmid: number | null;
   readonly targetNode: string;
@@ -176,11 +177,12 @@ function drawBar(percent: number): string {
 }
 
 function formatTitle(step: StepView): string {
-  const { kind, name, vmid, targetNode, removalCause } = step;
+  const { kind, name, vmid, targetNode, removalCause, removalDetail } = step;
   if (kind === 'BUILD') return `build ${formatStepRoute(step)}`;
   if (kind === 'RECOVER') return `recover ${formatStepRoute(step)}`;
   if (kind !== 'REMOVE') return formatStepRoute(step);
-  return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${getStateLabel(removalCause)}` : ''}`;
+  const reason = removalDetail ?? (removalCause && getStateLabel(removalCause));
+  return `${name} (${vmid}) from ${targetNode}${reason ? `: ${reason}` : ''}`;
 }
 
 function describeFinishedStep(step: StepView): Line {

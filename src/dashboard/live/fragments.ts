@@ -27,6 +27,7 @@ export const stepFields = graphql(`
     finishedAt
     errorCode
     errorMessage
+    removalDetail
     upid
     run {
       id

@@ -1,6 +1,7 @@
 /** Runs the doctor's access check for the readiness monitor. */
 import { nameState } from '../../domain/state-names.ts';
 import { whereActsAsOriginal, whereReplica } from '../../domain/template-role.ts';
+import { isMisplaced } from '../../inventory/exposure.ts';
 import { readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { profileColumns, readProfile } from '../../inventory/lineage/profile.ts';
 import type { FamilyLookup } from '../../inventory/lineage/successors.ts';
@@ -11,17 +12,26 @@ import { findReplacingVmid, listAccessDifferences } from './checks/access.ts';
 import { accessTitles } from './results.ts';
 import type { ScanFinding } from './scan-findings.ts';
 
-/** Creates a check that runs whenever a scan has read the permissions again (see `addAccess`). Otherwise it returns undefined. */
+export interface AccessSources {
+  loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  /** Returns the IDs of the copies that are being replaced or updated, or are about to be. */
+  readUpdating(clusterId: string): Promise<ReadonlySet<number>>;
+}
+
+/** Creates a check that returns undefined unless a scan has read the permissions again, or another input has changed. */
 export function createAccessCheck(
-  loadFamilyLookup: (clusterId: string) => Promise<FamilyLookup>,
+  sources: AccessSources,
 ): (scan: RecordedScan, policy: ReplicationPolicy) => Promise<ScanFinding[] | undefined> {
-  const checks = new Map<string, { access?: ObservedAccess; pool?: string }>();
+  const checks = new Map<string, { access?: ObservedAccess; inputs: string }>();
   return async (scan, policy) => {
     const { clusterId, access } = scan.observation;
     const last = checks.get(clusterId);
-    if (last && last.access === access && last.pool === policy.pool) return undefined;
-    const findings = await readAccessFindings(scan, policy, await loadFamilyLookup(clusterId));
-    if (findings) checks.set(clusterId, { access, pool: policy.pool });
+    const updating = await sources.readUpdating(clusterId);
+    const inputs = JSON.stringify([policy.pool, ...updating]);
+    if (last && last.access === access && last.inputs === inputs) return undefined;
+    const findFamily = await sources.loadFamilyLookup(clusterId);
+    const findings = await readAccessFindings(scan, policy, { findFamily, updating });
+    if (findings) checks.set(clusterId, { access, inputs });
     return findings;
   };
 }
@@ -29,10 +39,17 @@ export function createAccessCheck(
 async function readAccessFindings(
   { store, client, observation }: RecordedScan,
   policy: ReplicationPolicy,
-  findFamily: FamilyLookup,
+  { findFamily, updating }: { findFamily: FamilyLookup; updating: ReadonlySet<number> },
 ): Promise<ScanFinding[] | undefined> {
   const { clusterId, access } = observation;
-  const select = { ...profileColumns, node: true, state: true, sourceVmid: true } as const;
+  const select = {
+    ...profileColumns,
+    id: true,
+    integrityCode: true,
+    node: true,
+    state: true,
+    sourceVmid: true,
+  } as const;
   const readRows = (role: typeof whereReplica | typeof whereActsAsOriginal) =>
     store.prisma.template.findMany({
       where: { clusterId, state: { in: ['PRESENT', 'OUTDATED', 'PREVIOUS'] }, ...role },
@@ -44,7 +61,9 @@ async function readAccessFindings(
   if (!access) return undefined;
   const sources = await readRows(whereActsAsOriginal);
   const originals = sources.map(readProfile);
-  const replicas = copies.map((row) => {
+  // Nobody is needed for a difference that a new copy is about to end.
+  const lasting = copies.filter((row) => !isMisplaced(row) || !updating.has(row.id));
+  const replicas = lasting.map((row) => {
     const isPrevious = row.state === 'PREVIOUS';
     const sourceVmid = isPrevious
       ? findReplacingVmid(readLostProfile(row), originals, findFamily)
@@ -57,6 +76,7 @@ async function readAccessFindings(
     group.slice(0, 1).map(({ code, vmid }) => ({
       kind: 'DEGRADED',
       code,
+      ...(code === 'REPLICA_GRANT' && { severity: 'INFO' as const }),
       subject: 'access',
       vmid,
       title: accessTitles.get(code) ?? nameState(code),

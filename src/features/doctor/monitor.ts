@@ -5,7 +5,7 @@ import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy, type ServedTemplate } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
-import { createAccessCheck } from './access-monitor.ts';
+import { createAccessCheck, type AccessSources } from './access-monitor.ts';
 import { createBridgeCheck } from './bridge-monitor.ts';
 import { findMissingPasswordPrivileges, listComparedVmids, listUnreadPasswords } from './checks/passwords.ts';
 import { readGrant } from './checks/privileges.ts';
@@ -17,14 +17,15 @@ import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
  * replicas. Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan
  * notices a grant.
  */
-export function createReadinessMonitor(sources: {
-  readPolicy(clusterId: string): Promise<ReplicationPolicy>;
-  loadFamilyLookup: Parameters<typeof createAccessCheck>[0];
-  readServed(clusterId: string): Promise<ServedTemplate[]>;
-  readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
-}): (scan: RecordedScan) => Promise<void> {
+export function createReadinessMonitor(
+  sources: AccessSources & {
+    readPolicy(clusterId: string): Promise<ReplicationPolicy>;
+    readServed(clusterId: string): Promise<ServedTemplate[]>;
+    readUse(clusterId: string): Promise<Omit<FeatureUse, 'replication'>>;
+  },
+): (scan: RecordedScan) => Promise<void> {
   const checkedAt = new Map<string, number>();
-  const checkAccess = createAccessCheck(sources.loadFamilyLookup);
+  const checkAccess = createAccessCheck(sources);
   const checkBridges = createBridgeCheck();
   return async (scan) => {
     const { store, client, observation } = scan;

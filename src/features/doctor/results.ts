@@ -69,6 +69,7 @@ export const accessTitles: ReadonlyMap<ProblemCode, string> = new Map([
   ['POOL_UNSAFE', 'Replicas outside their pool'],
   ['GRANT_NOT_INHERITED', 'Replicas lack a permission'],
   ['REPLICA_EXPOSED', 'Replicas open to more users'],
+  ['REPLICA_GRANT', 'Grant ends with its replica'],
 ]);
 
 /** Selects the recorded problems that need action. Omits hosts, availability, privileges and blocked copies, which are checked in Proxmox. */

@@ -16,7 +16,7 @@ const findingSchema = z.object({
   summary: z.string().optional(),
   /** Replaces the usual remedy for a missing bridge. */
   advice: z.string().optional(),
-  severity: z.enum(['ERROR', 'WARNING']).optional(),
+  severity: z.enum(['ERROR', 'WARNING', 'INFO']).optional(),
   nodes: z.array(z.string()).optional(),
   /** Commands for root on a node. */
   shellSteps: z.array(z.object({ node: z.string().nullable(), command: z.string() })).optional(),

@@ -23,7 +23,7 @@ import { indexNameUses, type NameUse } from './name-uses.ts';
 import { findCreator } from './names.ts';
 import { listCopiesAwaitingLock } from './older-images.ts';
 import { listUpdatingCopies } from './placement-lists.ts';
-import { computePlacement, type NodePlacement } from './placement.ts';
+import { computePlacement, expectsReplica, type NodePlacement } from './placement.ts';
 import { findNodeExclusion } from './policy/selection.ts';
 import { findUnknownPolicyNames } from './policy/validation.ts';
 import { canReplaceReplica, classifyReplicas } from './replica-classes.ts';
@@ -214,7 +214,11 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     previousImages: templates.filter(({ state }) => state === 'PREVIOUS'),
     retiredOrphans: listRetiredOrphans(orphans, catalog),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
-    ...listUnneededReplicas([...replicas.values()], originals, { ...names, policy }),
+    ...listUnneededReplicas([...replicas.values()], originals, {
+      ...names,
+      policy,
+      isReplicating: cluster.isReplicating,
+    }),
     aliases,
     ...names,
     names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, keepingNames))]),
@@ -455,7 +459,11 @@ function listRetiredOrphans(orphans: readonly SnapshotTemplate[], { families }: 
 function listUnneededReplicas(
   groups: readonly SnapshotTemplate[][],
   originals: readonly EvaluatedOriginal[],
-  { policy, aliasHolders }: Pick<ClusterEvaluation, 'policy' | 'aliasHolders'>,
+  {
+    policy,
+    aliasHolders,
+    isReplicating,
+  }: Pick<ClusterEvaluation, 'policy' | 'aliasHolders' | 'isReplicating'>,
 ): Pick<ClusterEvaluation, 'surplus' | 'replaced'> {
   const byVmid = new Map(originals.map((original) => [original.vmid, original]));
   const surplus: SnapshotTemplate[] = [];
@@ -467,13 +475,15 @@ function listUnneededReplicas(
     if (original === undefined) continue;
     const hasOriginal = listReplacingOriginals(original, node, { byVmid, policy }).length > 0;
     const { integrity, demand, standing, placements } = original;
-    const { servedBy, exclusion } = placements.find((placement) => placement.node === node) ?? {};
+    const placement = placements.find((item) => item.node === node);
+    const { servedBy, exclusion } = placement ?? {};
     const isServedByCopy = standing === 'CURRENT' && servedBy !== undefined;
     const classes = classifyReplicas(replicas, {
       integrity,
       demand,
       hasOriginal,
       isServedByCopy,
+      expectsReplica: placement && expectsReplica(placement, isReplicating),
       reachesSharedOriginal: exclusion?.code === 'SHARED_STORAGE',
       aliasHolders,
     });

@@ -138,10 +138,15 @@ function describeCopy(
   );
   const { isPossible, retryAt } = assessWork(planBlockers, failure, now);
   // If the node can already clone the template, the copy is for an alias that has moved.
-  const isForAlias = isUsable && hasCurrentReplica(original);
+  const isForAlias = isUsable && !missingReplica.misplaced && hasCurrentReplica(original);
+  // Each move to another pool makes new work.
+  const access = missingReplica.misplaced
+    ? `${original.pool} ${missingReplica.misplaced[0]?.integrityCode}`
+    : '';
   return {
     target: { vmid, node },
-    fingerprint: fingerprintWork(original) + (isForAlias ? fingerprintChannels(original, families) : ''),
+    fingerprint:
+      fingerprintWork(original) + (isForAlias ? fingerprintChannels(original, families) : '') + access,
     copyId: missingReplica.unusable?.id,
     isUpdate,
     needsDebounce: !isOwnTemplate(original, built) && !isForAlias,

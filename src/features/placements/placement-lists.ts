@@ -1,7 +1,8 @@
 /** Lists and counts the placements of a whole cluster. `placement.ts` decides the status of each one. */
 import { getTemplateRole } from '../../domain/template-role.ts';
+import { isMisplaced } from '../../inventory/exposure.ts';
 import { compareStrings } from '../../lib/compare.ts';
-import type { NodePlacement, Placement, PlacementStatus } from './placement.ts';
+import { expectsReplica, type NodePlacement, type Placement, type PlacementStatus } from './placement.ts';
 import type { ClusterSnapshot, SnapshotLink, SnapshotNode, SnapshotTemplate } from './snapshot.ts';
 
 interface PlacedCluster {
@@ -43,7 +44,7 @@ export function listPlacements({
 }
 
 /**
- * Lists the IDs of a cluster's outdated copies whose update or replacement is running or about to start. These
+ * Lists the IDs of a cluster's outdated and misplaced copies whose update or replacement is running or about to start. These
  * copies keep their names in the meantime, except as `older-images.ts` says.
  */
 export function listUpdatingCopies(
@@ -58,25 +59,33 @@ export function listUpdatingCopies(
     const isDue = link?.transfers?.some(
       ({ vmid, isDeferred }) => vmid === original.sourceVmid && !isDeferred,
     );
-    const replicas = original.placements.flatMap(({ missingReplica, isImminent }) =>
-      isDue || isImminent ? (missingReplica?.unusable ?? []) : [],
-    );
+    const replicas = original.placements.flatMap((placement) => {
+      const { unusable = [], misplaced = [] } = placement.missingReplica ?? {};
+      return [
+        isDue || placement.isImminent ? unusable : [],
+        expectsReplica(placement, isReplicating) ? misplaced : [],
+      ].flat();
+    });
     return isDue ? [original, ...replicas] : replicas;
   });
   // A run creates the replacement before it removes the old replica. Until that removal, the node lacks nothing,
   // but the old replica must still count as being replaced.
   const replaced = templates.filter(
-    ({ integrity, isReplica, sourceVmid, node }) =>
+    ({ integrity, integrityCode, isReplica, sourceVmid, node }) =>
       isReplicating &&
       isReplica &&
-      integrity === 'OUTDATED' &&
+      (integrity === 'OUTDATED' || isMisplaced({ integrityCode })) &&
       originals
         .find(({ vmid }) => vmid === sourceVmid)
         ?.placements.some((item) => item.node === node && !item.missingReplica),
   );
   return new Set(
-    [...copies, ...replaced].flatMap(({ id, state, integrity }) =>
-      integrity === 'OUTDATED' || (state === 'OUTDATED' && integrity === 'VERIFIED') ? id : [],
+    [...copies, ...replaced].flatMap(({ id, state, integrity, integrityCode }) =>
+      integrity === 'OUTDATED' ||
+      (state === 'OUTDATED' && integrity === 'VERIFIED') ||
+      isMisplaced({ integrityCode })
+        ? id
+        : [],
     ),
   );
 }

@@ -27,6 +27,7 @@ import {
   type CloneBlocker,
   type TemplateLocation,
 } from '../../inventory/cloneable.ts';
+import { isMisplaced } from '../../inventory/exposure.ts';
 import { waitsForTask, type Blocker } from './blockers.ts';
 import type { DueWork } from './due-work.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
@@ -81,7 +82,8 @@ export interface Placement extends StatusWithReason {
 
 /**
  * Describes a replica that a node lacks. Either the node has no up-to-date copy of the template at all, or it needs
- * an additional replica because the template's version has several aliases, or because the original `hasStaleBase`.
+ * an additional replica: because the template's version has several aliases, because the original `hasStaleBase`, or
+ * because the one that it has is misplaced.
  */
 export interface MissingReplica extends StatusWithReason {
   readonly cause?: Cause;
@@ -91,8 +93,12 @@ export interface MissingReplica extends StatusWithReason {
   readonly isFailure: boolean;
   /** A replica that exists on the node but must not be cloned, because it is outdated, modified or damaged. */
   readonly unusable: PlacementGuest | undefined;
-  /** Whether the node has an up-to-date replica already. */
+  /** Whether the node has an up-to-date replica already, and keeps it. */
   readonly isAdditional?: boolean;
+  /** The misplaced replicas that serve the node until it has the new one. */
+  readonly misplaced?: readonly PlacementGuest[];
+  /** Whether the copy waits for a task that has locked its original. */
+  readonly isDelayed?: boolean;
 }
 
 /** A placement with the details that readiness, problems and automatic runs are derived from. */
@@ -152,19 +158,25 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const { original, node, requirement, replicas, step } = facts;
   const { exclusion } = requirement;
   const hasOriginal = original.node === node.name;
-  const upToDate = replicas.filter(isUpToDate);
+  const { wellPlaced = [], misplaced } = Object.groupBy(replicas.filter(isUpToDate), (replica) =>
+    isMisplaced(replica) ? 'misplaced' : 'wellPlaced',
+  );
+  const upToDate = [...wellPlaced, ...(misplaced ?? [])];
   const stale = replicas.filter((replica) => !isUpToDate(replica));
   const unusable = stale.find(isEdited) ?? stale.find(({ state }) => state === 'PRESENT') ?? stale[0];
   const bestReplica = upToDate.find((replica) => !findUnusableReason(replica)) ?? upToDate[0] ?? unusable;
   const prefersReplica = original.hasStaleBase && upToDate.some((replica) => !findUnusableReason(replica));
   const guest = hasOriginal && !prefersReplica ? original : bestReplica;
 
-  // A node that has the template may still lack a replica, for an alias or beside a stale base. That does not change
-  // its status.
+  // A node that has the template may still lack a replica, as `MissingReplica` says. That does not change its status.
   const hasTemplate = hasOriginal || upToDate.length > 0;
-  const lacksReplica = !hasTemplate || (!exclusion && upToDate.length < requirement.replicas);
+  const lacksReplica = !hasTemplate || (!exclusion && wellPlaced.length < requirement.replicas);
   const missingReplica = lacksReplica
-    ? { ...describeMissingReplica(facts, unusable), isAdditional: upToDate.length > 0 }
+    ? {
+        ...describeMissingReplica(facts, unusable),
+        isAdditional: wellPlaced.length > 0 && !misplaced,
+        ...(misplaced && { misplaced, isDelayed: facts.blocker?.kind === 'BLOCKED' }),
+      }
     : undefined;
   const due = missingReplica && findDueWork(missingReplica, facts);
   const absence = due ? describePlanned(due, facts) : missingReplica;
@@ -371,6 +383,18 @@ export function awaitsRun(missingReplica: MissingReplica, exclusion: Requirement
   // Any reason other than the exclusion, which `isWanted` checks, is a failure or a blocker.
   const isUnblocked = exclusion ? reasonCode === exclusion.code : reasonCode === null;
   return isLacking && isUnblocked && isWanted(missingReplica, exclusion);
+}
+
+/** Returns whether the replica that a node lacks is being copied, or will be without waiting for anything but its turn. */
+export function expectsReplica(
+  { missingReplica, isImminent }: NodePlacement,
+  isReplicating: boolean,
+): boolean {
+  if (missingReplica === undefined || missingReplica.isDelayed) return false;
+  const { reasonCode } = missingReplica;
+  if (reasonCode !== null && isSourceDelay(reasonCode)) return false;
+  // A run that someone has started plans the copy, although no server has announced it.
+  return isImminent || (isReplicating && awaitsRun(missingReplica, undefined));
 }
 
 /** Returns whether a node is known to lack a replica that it should have. */

@@ -1,5 +1,5 @@
 /** Classifies a node's replicas of one original. It is pure. */
-import { isExposed } from '../../inventory/exposure.ts';
+import { isExposed, isMisplaced } from '../../inventory/exposure.ts';
 import { isNewer } from '../../inventory/lineage/successors.ts';
 import type { AliasDemand } from './aliases/alias.ts';
 import { hasDamagedName, isAliasName } from './names.ts';
@@ -27,6 +27,8 @@ export interface NodeFacts {
   readonly isServedByCopy?: boolean;
   /** Whether the node clones the original from shared storage, and so gets no replica of a new build. */
   readonly reachesSharedOriginal?: boolean;
+  /** Whether a new replica is on its way, or about to start without delay. */
+  readonly expectsReplica?: boolean;
   readonly demand: AliasDemand | undefined;
   /** The VMIDs of the templates that have an alias or are about to get one. */
   readonly aliasHolders: ReadonlySet<number> | undefined;
@@ -34,11 +36,13 @@ export interface NodeFacts {
 
 /**
  * Classifies the replicas of one original on one node. The node needs all of them unless the original is verified, and
- * always needs a copy of the present build that someone has edited. It never needs an exposed one.
+ * always needs a copy of the present build that someone has edited. It needs an exposed one only while it
+ * expects the successor.
  *
  * | The replica is  | The node needs it | The node has enough without it |
  * | --------------- | ----------------- | ------------------------------ |
  * | Up to date      | `current`         | `surplus`                      |
+ * | Misplaced       | `current`         | `replaced`                     |
  * | Not up to date  | `outdated`        | `replaced`                     |
  *
  * @param replicas - Sorted by VMID.
@@ -48,10 +52,16 @@ export function classifyReplicas<Item extends Replica>(
   facts: NodeFacts,
 ): Record<ReplicaClass, Item[]> {
   const usable = replicas.filter((replica) => isUpToDate(replica) && replica.integrity === 'VERIFIED');
-  const surplus = listSurplusReplicas(usable, facts);
+  const wellPlaced = usable.filter((replica) => !isMisplaced(replica));
+  const surplus = listSurplusReplicas(wellPlaced, facts);
+  const interim = usable
+    .filter((replica) => isMisplaced(replica) && (facts.expectsReplica || !isExposed(replica)))
+    .slice(0, Math.max(0, countNeededReplicas(facts) - wellPlaced.length));
   const isServed = usable.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
   const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
     const isRemovable = facts.integrity === 'VERIFIED' && !isEdited(replica);
+    if (isUpToDate(replica) && isMisplaced(replica))
+      return isRemovable && !interim.includes(replica) ? 'replaced' : 'current';
     if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
     // This applies only after a rebuild. If only the settings differ, the replica is updated in place.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';

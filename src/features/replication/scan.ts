@@ -3,6 +3,7 @@
  * result.
  */
 import type { ProvenScan } from '../../inventory/early-stop.ts';
+import { misplacedCodes } from '../../inventory/exposure.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProofContext } from '../../inventory/proof/first-use.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -17,7 +18,7 @@ import { guardStore, type EngineCluster } from '../../jobs/index.ts';
 import { readTrustRule, recordFilePolicies } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 import { withSpan } from '../../telemetry/tracing.ts';
-import { toPolicyRules } from '../placements/index.ts';
+import { readClusterEvaluation, toPolicyRules } from '../placements/index.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readClusterKey } from './plan-input.ts';
 import type { ScanOptions } from './runtime.ts';
@@ -116,7 +117,7 @@ async function recordScan(options: ScanOptions, scan: ProvenScan): Promise<Recor
     ? { unchangedIds }
     : {
         findFamily: await engine.planning.loadFamilyLookup(cluster.id),
-        policyRules: toPolicyRules(await readPolicy(engine, cluster.id)),
+        policyRules: toPolicyRules(await readPolicy(engine, cluster.id), await readReplacedVmids(options)),
       };
   const summary = await engine.recordLimiter.run(() =>
     recordObservation(store, observation, { host, name, now: engine.clock.now(), ...rules }),
@@ -126,6 +127,14 @@ async function recordScan(options: ScanOptions, scan: ProvenScan): Promise<Recor
   // that scans the cluster also plans its runs.
   await recordFilePolicies(store.prisma, [{ id: cluster.id, replication: engine.policies.get(cluster.id) }]);
   return summary;
+}
+
+/** Returns the VMIDs of the replaced replicas. Only a misplaced replica makes it worth evaluating the cluster for that. */
+async function readReplacedVmids({ engine, cluster }: ScanOptions): Promise<Set<number> | undefined> {
+  const where = { clusterId: cluster.id, integrityCode: { in: [...misplacedCodes] } };
+  if ((await engine.store.prisma.template.count({ where })) === 0) return undefined;
+  const evaluation = await readClusterEvaluation(engine, cluster.id);
+  return new Set(evaluation?.replaced.map(({ vmid }) => vmid));
 }
 
 /** Emits the events of a scan, unless it was not recorded. */

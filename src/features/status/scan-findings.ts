@@ -54,6 +54,11 @@ function explainFinding(finding: ScanFinding, clusterId: string): Pick<Problem, 
       ],
     };
   }
+  if (code === 'REPLICA_GRANT')
+    return {
+      summary: `A role on the VMID of a replica of template ${vmid} ends with the next copy, which gets a new VMID`,
+      remedies: [createRemedy('To keep the access, grant the role on a pool that holds the original')],
+    };
   return {
     summary: `The replicas of ${vmid ? `template ${vmid}` : 'a template'} do not have the same pool or permissions as their original`,
     remedies: [createRemedy('Change the permissions in Proxmox, or the policy, as the details say')],

@@ -50,7 +50,7 @@ export const storedFields: Readonly<Record<string, string>> = {
   ReplicationRunEdge: 'cursor node',
   ReplicationStep: `attempts bytesDone bytesTotal cloneSourceNode cloneSourceVmid createdAt databaseId errorCode
     errorDetail errorMessage finishedAt guestKind id kind method name notBefore percent phase remoteClusterId remoteNode
-    remoteUpid remoteVmid removalCause run sourceNode sourceVmid startedAt targetNode targetStorage upid vmid`,
+    remoteUpid remoteVmid removalCause removalDetail run sourceNode sourceVmid startedAt targetNode targetStorage upid vmid`,
 
   Class: `allowFullClones baseTemplates cluster createdAt databaseId deletedAt description dhcp hasTeacherMachine id
     machines name namePattern nodes owner ownerId pool revision runs sourceName sourceVmid start state students tags

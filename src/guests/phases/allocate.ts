@@ -13,6 +13,7 @@ import {
 } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isVmidUsable, probeVmid } from '../../proxmox/endpoints/vmids.ts';
+import { listGrantedVmids } from '../../proxmox/guest-access.ts';
 import type { Database } from '../../store/database.ts';
 import { formatCloneState, readCloneState, type CloneState, type LeftoverVolume } from '../step-state.ts';
 import { findUsableVmid } from '../vmid-search.ts';
@@ -63,7 +64,7 @@ export async function assertPredecessorsDone(context: StepContext, step: StepRow
 
 /**
  * Claims a VMID optimistically, and picks another if a concurrent step claimed it first. Skips VMIDs that
- * have leftover volumes.
+ * have leftover volumes and, for a template, those that have ACL entries, which would open it to someone.
  */
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
   const { journal, client, store, signal } = context;
@@ -74,11 +75,12 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
   // templates.
   const isClassMachine = step.kind === 'CLASS_STUDENT' || step.kind === 'CLASS_TEACHER';
   const choice = { range: state.recipe.vmids, isForClass: step.classId !== null, isClassMachine, signal };
+  const granted = isClassMachine ? [] : await listGrantedVmids(client, signal);
   for (;;) {
     const reservedForStep = await findReservedVmid(context, step, state);
     const { vmid, range } =
       reservedForStep === undefined
-        ? await pickVmid(store.prisma, client, { ...choice, avoid: state.avoid })
+        ? await pickVmid(store.prisma, client, { ...choice, avoid: [...state.avoid, ...granted] })
         : { vmid: reservedForStep, range: choice.range ?? defaultVmidRange };
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {

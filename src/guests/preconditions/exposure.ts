@@ -5,7 +5,12 @@
 import type { Reason } from '../../domain/reason.ts';
 import type { VmidRange } from '../../domain/vmid.ts';
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
-import type { LocatedOriginal } from '../../inventory/exposure.ts';
+import {
+  formatAccounts,
+  listExposure,
+  listOwnGrants,
+  type LocatedOriginal,
+} from '../../inventory/exposure.ts';
 import type { AccessReading, GuestLocation, HeldPrivilege } from '../../proxmox/guest-access.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
 import { lacksGuestPrivilege } from './blockers.ts';
@@ -88,7 +93,7 @@ function listSafePools(
 
 /**
  * Warns about grants that apply to an original but not to its replica, and about accounts that can use the replica but
- * not the original.
+ * not the original. A grant on the replica's own VMID gets the code `REPLICA_GRANT`, which is only a note.
  */
 export function listAccessWarnings(
   { access }: Pick<ClusterFacts, 'access'>,
@@ -98,15 +103,20 @@ export function listAccessWarnings(
   if (typeof access !== 'object') return [];
   const replicas = `Replicas of ${original.name} (${original.vmid})`;
   const lacking = access.listExcess(original, replica);
-  const exposed = access.listExcess(replica, original);
+  const exposed = listExposure(access, replica, original);
+  const granted = listOwnGrants(access, replica);
   const warnings: Reason[] = [];
   if (lacking.length > 0) {
     const message = `${replicas} lack ${formatGrants(lacking)}. Put the original and its replicas in one pool (the policy's, if it sets one), and grant the role on that pool`;
     warnings.push({ code: 'GRANT_NOT_INHERITED', message });
   }
   if (exposed.length > 0) {
-    const message = `${replicas} are open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Template Hub removes such a replica unless it is in use, edited or may be the last copy. Put the original and its replicas in a pool on which they have NoAccess`;
+    const message = `${replicas} are open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Template Hub removes such a replica unless it is in use, edited, open only to an empty group, or may be the last copy. Put the original and its replicas in a pool on which they have NoAccess`;
     warnings.push({ code: 'REPLICA_EXPOSED', message });
+  }
+  if (granted.length > 0) {
+    const message = `${formatAccounts(granted)} can use replica ${replica.vmid} of ${original.name} (${original.vmid}) through an entry on its VMID. That ends with the next copy, which gets a new VMID. To keep the access, grant it on a pool that holds the original`;
+    warnings.push({ code: 'REPLICA_GRANT', message });
   }
   return warnings;
 }
@@ -117,7 +127,7 @@ export function listPreviousImageWarnings(
   original: LocatedOriginal,
   copy: GuestLocation,
 ): Reason[] {
-  const exposed = typeof access === 'object' ? access.listExcess(copy, original) : [];
+  const exposed = typeof access === 'object' ? listExposure(access, copy, original) : [];
   if (exposed.length === 0) return [];
   const message = `Previous image ${copy.vmid} of ${original.name} (${original.vmid}) is open to ${formatAccounts(exposed)}, who may not clone the original, through ${formatGrants(exposed)}. Move it out of their pool, or into one on which they have NoAccess`;
   return [{ code: 'REPLICA_EXPOSED', message }];
@@ -126,12 +136,4 @@ export function listPreviousImageWarnings(
 function formatGrants(held: readonly HeldPrivilege[]): string {
   const entries = [...new Set(held.map(({ entry }) => entry))];
   return entries.map(({ role, path, type, id }) => `${role} of ${type} ${id} on ${path}`).join(', ');
-}
-
-const maxAccounts = 5;
-
-function formatAccounts(held: readonly HeldPrivilege[]): string {
-  const accounts = [...new Set(held.map(({ account }) => account))];
-  const more = accounts.length - maxAccounts;
-  return accounts.slice(0, maxAccounts).join(', ') + (more > 0 ? ` and ${more} more` : '');
 }

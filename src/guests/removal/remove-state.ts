@@ -33,6 +33,8 @@ const removeOptionsSchema = z.object({
   fingerprint: z.string().optional(),
   /** Why a template is removed. Not set for class guests and incomplete copies. */
   cause: removalCauseSchema.optional(),
+  /** Adds to the cause, for people. It names the accounts for which a replica is removed. */
+  detail: z.string().optional(),
   /** Whether the replica stays if it is the last copy of its image, because the user did not give its VMID. */
   keepsLastCopy: z.boolean().optional(),
   /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */

@@ -197,7 +197,9 @@ async function awaitLockRelease(context: StepContext, guest: PresentGuest): Prom
 function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const { advice, recipe } = readRemoveState(step);
   const { original } = recipe;
-  const detail = original && `Original of retired version ${original.version} of family ${original.family}`;
+  const detail = original
+    ? `Original of retired version ${original.version} of family ${original.family}`
+    : recipe.detail;
   const write: ResultWriter = async (database, written, now) => {
     await recordDeletedTemplate(database, step, { now, detail });
     for (const onRemoved of hooks.onRemoved) await onRemoved(database, written, now);

@@ -1,6 +1,6 @@
 /** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
 import type { TrustRule } from '../../domain/trust.ts';
-import type { LinkedOriginals, ObservedTemplate } from '../observation.ts';
+import type { ObservedAccess, LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { passesTrust } from '../trust/verdict.ts';
 import type { RemoteOrigin } from './marker.ts';
@@ -74,10 +74,25 @@ export interface Lineage {
 export type LineageTemplate = ProfiledTemplate &
   Partial<Pick<ObservedTemplate, 'node' | 'proof' | 'verdict'>>;
 
+/** What decides whether a misplaced replica is replaced, and whether it serves meanwhile (see `exposure.ts`). */
+interface PlacementRules {
+  readonly keepsOutdated: boolean;
+  /** Whether a pause or a schedule holds back new copies. */
+  readonly isDeferred: boolean;
+  /** The VMIDs of the replicas that the last evaluation found replaced. If unknown, the rows stay as they are. */
+  readonly unneeded?: ReadonlySet<number>;
+  /** Returns where a new replica would be, or undefined if it would be exposed everywhere. */
+  findSafePlace(
+    access: ObservedAccess,
+    original: { vmid: number; name: string; pool?: string },
+  ): { pool?: string } | undefined;
+}
+
 /** What lineage needs to know about the replication policy. */
 export interface PolicyRules {
   readonly keepPreviousDays?: number;
   readonly pool?: string;
+  readonly placement?: PlacementRules;
   /** Returns whether the policy replicates an original, at least on request. */
   isSelected(original: TemplateIdentity): boolean;
   /** Returns the name that the policy gives to an original's replica on a node. */

@@ -69,6 +69,7 @@ export function createStep(overrides: Partial<StepRow> = {}): StepRow {
     finishedAt: null,
     errorCode: null,
     errorMessage: null,
+    removalDetail: null,
     upid: null,
     run: { id: 'run-1', databaseId: 1 },
     ...overrides,

@@ -39,10 +39,16 @@ test.each<[string, Partial<NodeFacts>, { vmid: number; assignedName?: string }[]
   expect(surplus.map(({ vmid }) => vmid)).toEqual(expected);
 });
 
+const exposed = { ...intact, integrityCode: 'EXPOSED' } as const;
+const lacking = { ...intact, integrityCode: 'LACKS_GRANT' } as const;
 const old = { ...intact, state: 'OUTDATED' } as const;
 
 test.each([
   ['an intact replica', 'current', [intact], {}],
+  ['an exposed replica whose successor is expected', 'current', [exposed], { expectsReplica: true }],
+  ['an exposed replica without a successor', 'replaced', [exposed], {}],
+  ['a replica that lacks a grant', 'current', [lacking], {}],
+  ['the same beside its successor', 'replaced', [lacking, intact], {}],
   ['the only copy of an old build', 'outdated', [old], {}],
   ['an old build beside a new replica', 'replaced', [old, intact], {}],
   ['an old build beside the original', 'replaced', [old], { hasOriginal: true }],

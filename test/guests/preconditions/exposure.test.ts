@@ -94,7 +94,12 @@ test.each([
 test.each([
   ['/vms/100 staff Clone', ['GRANT_NOT_INHERITED']],
   ['/pool/lab staff Clone', ['GRANT_NOT_INHERITED']],
-  ['/vms/100 staff Clone, /vms/200 ann@pve Clone', []],
+  ['/vms/100 staff Clone, /vms/200 ann@pve Clone', ['REPLICA_GRANT']],
+  ['/vms/200 ann@pve Clone', ['REPLICA_GRANT']],
+  ['/ ann@pve!ci Clone, /vms/200 ann@pve Clone', ['REPLICA_GRANT']],
+  ['/vms staff Backup, /vms/100 staff NoAccess, /vms/200 ann@pve Clone', ['REPLICA_GRANT']],
+  ['/vms staff Clone, /vms/100 staff NoAccess, /vms/200 staff NoAccess', []],
+  ['/vms guests Clone, /vms/100 guests NoAccess', ['REPLICA_EXPOSED']],
   ['/vms/100 staff Clone, / staff Clone', []],
   ['/vms staff Clone, /vms/100 ann@pve Look', ['REPLICA_EXPOSED']],
 ])('with %s, a replica without a pool has the warnings %j', (acl, codes) => {

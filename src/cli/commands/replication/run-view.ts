@@ -78,6 +78,7 @@ const runDocument = graphql(
           vmid
           method
           removalCause
+          removalDetail
           percent
           bytesDone
           bytesTotal

@@ -136,6 +136,7 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
         </>
       )}
       {attempts > 0 && <small>{pluralize(attempts, 'failed attempt')}</small>}
+      {step.removalDetail !== null && <small>{step.removalDetail}</small>}
       <StepError step={step} />
       {upid !== null && (
         <details>

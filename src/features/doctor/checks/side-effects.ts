@@ -88,7 +88,7 @@ function checkAccess(
   replicas: readonly Replica[],
   policy: ReplicationPolicy,
 ): CheckResult[] {
-  const { pass, warn } = reportOn('access');
+  const { pass, note, warn } = reportOn('access');
   if (typeof facts.access !== 'object') {
     const cause =
       facts.access === 'forbidden'
@@ -103,6 +103,8 @@ function checkAccess(
   }
   const observed = originals.filter((original) => original.observed);
   const warnings = listAccessDifferences(facts, { sources: observed, replicas }, policy);
-  const checks = new Map(warnings.map(({ code, message }) => [message, warn(code, message)]));
+  const checks = new Map(
+    warnings.map(({ code, message }) => [message, (code === 'REPLICA_GRANT' ? note : warn)(code, message)]),
+  );
   return checks.size > 0 ? [...checks.values()] : [pass('the same users can clone originals and replicas')];
 }

@@ -1,5 +1,6 @@
 import type { Reason } from '../../../domain/reason.ts';
 import { matchesSelector, type SelectableTemplate } from '../../../domain/template-selector.ts';
+import { choosePool, findExposureBlocker } from '../../../guests/index.ts';
 import type { PolicyRules } from '../../../inventory/lineage/lineage.ts';
 import { matchesAnyGlob } from '../../../lib/glob.ts';
 import type { ReplicationPolicy } from './policy.ts';
@@ -10,11 +11,27 @@ export function isSelectedTemplate(policy: ReplicationPolicy, template: Selectab
   return findTemplateExclusion(policy, template, true) === undefined;
 }
 
-/** Returns what the inventory needs to know about a policy. */
-export function toPolicyRules(policy: ReplicationPolicy): PolicyRules {
+/**
+ * Returns what the inventory needs to know about a policy.
+ *
+ * @param unneeded - See `PlacementRules.unneeded`.
+ */
+export function toPolicyRules(policy: ReplicationPolicy, unneeded?: ReadonlySet<number>): PolicyRules {
   return {
     keepPreviousDays: policy.keepPreviousDays,
     pool: policy.pool,
+    placement: {
+      keepsOutdated: policy.outdated === 'keep',
+      isDeferred: policy.paused || policy.schedule !== undefined,
+      unneeded,
+      findSafePlace: ({ guests, permissions }, original) => {
+        const facts = { access: guests, permissions, isRoot: false };
+        const choice = choosePool(facts, original, policy);
+        return 'reason' in choice || findExposureBlocker(facts, original, choice)
+          ? undefined
+          : { pool: choice.pool };
+      },
+    },
     isSelected: (original) => isSelectedTemplate(policy, original),
     nameReplica: (original, node) => formatReplicaName(policy.namePattern, { ...original, node }),
   };

@@ -116,10 +116,17 @@ export function logPlan(
   const copies = sizes.length;
   const bytes = sizes.reduce((sum, size) => sum + size, 0);
   const total = `${copies} ${copies === 1 ? 'copy' : 'copies'}, ${filesize(bytes, { standard: 'iec', round: 1 })}`;
+  const removals = specs.filter(({ kind }) => kind === 'REMOVE').length + scan.plan.laterRemovals.length;
+  const work = [
+    copies > 0 && total,
+    removals > 0 && `${removals} ${removals === 1 ? 'deletion' : 'deletions'}`,
+  ].filter(Boolean);
   const summary =
-    copies === 0 ? 'nothing to copy' : `${total}. To pause, run: template-hub replicate pause ${cluster.id}`;
+    work.length === 0
+      ? 'nothing to copy'
+      : `${work.join(', and ')}. To pause, run: template-hub replicate pause ${cluster.id}`;
   engine.logger.info(
-    { runId: run.id, clusterId: cluster.id, steps: specs.length, copies, bytes, reasons },
+    { runId: run.id, clusterId: cluster.id, steps: specs.length, copies, bytes, removals, reasons },
     `Template replication planned: ${summary}`,
   );
 }

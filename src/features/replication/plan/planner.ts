@@ -19,7 +19,8 @@ import { describeHosts, type PlanContext } from './context.ts';
 import { listRepairWarnings } from './drift.ts';
 import { isFollowingReplica, reevaluate, type PlanSource } from './evaluated-scan.ts';
 import { listPlanBlockers } from './findings.ts';
-import { planCopyRemovals, planOriginalRemovals } from './removals.ts';
+import { planRemovalsWithMisplaced } from './misplaced.ts';
+import { planOriginalRemovals } from './removals.ts';
 import { listSameNameNotes, listSameNameWarnings } from './same-names.ts';
 import { listCopies, planSources } from './sources.ts';
 import { draftStep, type StepDraft } from './step-draft.ts';
@@ -70,7 +71,7 @@ function planEvaluation(context: PlanContext): Plan {
   );
   const work = blocker ? [] : parts;
   const steps = work.flatMap((part) => part.steps);
-  const copies = blocker ? { now: [], later: [], deferred: [] } : planCopyRemovals(context, steps);
+  const copies = blocker ? { now: [], later: [], deferred: [] } : planRemovalsWithMisplaced(context, steps);
   const retired = blocker ? { ready: [], deferred: [] } : planOriginalRemovals(context);
   return {
     clusterId: observation.clusterId,

@@ -131,6 +131,8 @@ export interface PlannedRemoval {
   /** The token expected in the replica's lineage marker. A mismatch means that the VMID was reused. */
   markerToken?: string | undefined;
   cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL';
+  /** Names the accounts for which a misplaced replica is removed. */
+  detail?: string;
   /** The expected name and generation of the original, verified just before removal. */
   original?: RetiredOriginal;
   /** Set for a copy of a class base. */

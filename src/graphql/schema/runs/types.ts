@@ -252,6 +252,15 @@ builder.prismaObjectField('ReplicationStep', 'removalCause', (t) =>
   }),
 );
 
+builder.prismaObjectField('ReplicationStep', 'removalDetail', (t) =>
+  t.string({
+    nullable: true,
+    description:
+      'If the step removes a replica because of its permissions, the accounts concerned. Otherwise null.',
+    resolve: (step) => (step.kind === 'REMOVE' ? (readRemoveOptions(step).detail ?? null) : null),
+  }),
+);
+
 // Fields of transfers between clusters.
 builder.prismaObjectFields('ReplicationStep', (t) => ({
   remoteClusterId: t.string({

@@ -181,9 +181,11 @@ builder.prismaObjectFields('Template', (t) => ({
     type: Integrity,
     description: 'Whether the template is safe to clone.',
   }),
-  integrityDetail: t.exposeString('integrityDetail', {
+  integrityDetail: t.string({
     nullable: true,
+    select: { integrity: true, integrityDetail: true },
     description: 'The reason why the template is not verified. Null if it is verified.',
+    resolve: ({ integrity, integrityDetail }) => (integrity === 'VERIFIED' ? null : integrityDetail),
   }),
   diskBytes: t.expose('diskBytes', {
     type: 'BigInt',

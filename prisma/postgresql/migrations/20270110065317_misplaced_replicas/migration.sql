@@ -1,0 +1,2 @@
+-- AlterEnum
+ALTER TYPE "IntegrityCode" ADD VALUE 'LACKS_GRANT';
