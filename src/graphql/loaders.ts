@@ -256,7 +256,10 @@ function createClassLoaders(options: LoaderOptions) {
       return new Map(await Promise.all([...new Set(ids)].map(load)));
     }, undefined),
     machineRevision: createLoader<number, number | null>((ids) => readRevisions(store.prisma, ids), null),
-    currentBaseIds: createLoader<number, number[]>((ids) => readCurrentBaseIds(store.prisma, ids), []),
+    currentBaseIds: createLoader<number, number[]>(
+      (ids) => readCurrentBaseIds({ store, now: options.clock.now() }, ids),
+      [],
+    ),
     // A teacher's scope hides revocations. The keys are the IDs of classes that the caller has read.
     classImages: createLoader<number, ImageSummary | undefined>(
       (ids) => readImageSummaries((store.unscoped ?? store).prisma, ids),

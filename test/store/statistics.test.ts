@@ -74,7 +74,7 @@ test('statistics do not make the lookup of a base read all templates', async () 
   const statements: string[] = [];
   const stop = watchStatements((text) => statements.push(text));
   const base = { id: 1, clusterId: 'lab', classId: 1, isClassTemplate: true };
-  await readClassBases(store.prisma, [base]).finally(stop);
+  await readClassBases({ store, now: 0 }, [base]).finally(stop);
 
   const text = statements.find((statement) => statement.includes('FROM `main`.`templates`')) ?? '';
   const parameters = Array.from(text.matchAll(/\?/g), () => 1);

@@ -2,7 +2,7 @@
 
 import type { Prisma, Template } from '../../../prisma/types.ts';
 import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
-import type { Database } from '../../store/database.ts';
+import type { LookupContext } from './context.ts';
 import { describeBases, isCurrent, type ClassBase } from './plan/bases.ts';
 import type { ServableTemplate } from './plan/types.ts';
 import { readWithUsability } from './servable.ts';
@@ -15,7 +15,7 @@ const whereBase: Prisma.TemplateWhereInput = {
 
 /** Reads the bases among some templates, and all bases of their classes. Both lists are sorted by ID. */
 export async function readClassBases(
-  prisma: Database,
+  context: LookupContext,
   templates: readonly Pick<Template, 'id' | 'clusterId' | 'classId' | 'isClassTemplate'>[],
 ): Promise<{ matches: ClassBase[]; all: ClassBase[] }> {
   const found = templates.filter(({ isClassTemplate }) => isClassTemplate);
@@ -25,11 +25,11 @@ export async function readClassBases(
   // Most templates have no class, so SQLite's statistics make it avoid the index for `IN`, but not for `=`.
   const inClasses = { classId: classIds.length === 1 ? classIds[0] : { in: classIds } };
   const rows = await readWithUsability(
-    prisma,
+    context,
     { AND: [whereBase, { OR: [{ id: { in: ids } }, inClasses] }] },
     { inClustersOf: found },
   );
-  const steps = await prisma.replicationStep.findMany({
+  const steps = await context.store.prisma.replicationStep.findMany({
     where: { ...inClasses, kind: 'CLASS_BASE', phase: 'DONE' },
     select: { classId: true, vmid: true, sourceGeneration: true, token: true },
   });
@@ -38,31 +38,31 @@ export async function readClassBases(
 }
 
 /** Applies `readClassBases` to the bases that match a condition. */
-async function findClassBases(prisma: Database, where: Prisma.TemplateWhereInput) {
-  const found = await prisma.template.findMany({
+async function findClassBases(context: LookupContext, where: Prisma.TemplateWhereInput) {
+  const found = await context.store.prisma.template.findMany({
     where: { AND: [whereBase, where] },
     select: { id: true, clusterId: true, classId: true, isClassTemplate: true },
   });
-  return readClassBases(prisma, found);
+  return readClassBases(context, found);
 }
 
 /** Omits the base copies that no longer match their base. They can be looked up only by their own VMIDs. */
 export async function omitUnmatchedCopies(
-  prisma: Database,
+  context: LookupContext,
   templates: ServableTemplate[],
 ): Promise<ServableTemplate[]> {
   const ids = templates.filter(({ isClassTemplate }) => isClassTemplate).map(({ id }) => id);
   if (ids.length === 0) return templates;
-  const { matches } = await findClassBases(prisma, { id: { in: ids }, isBaseCopy: true });
+  const { matches } = await findClassBases(context, { id: { in: ids }, isBaseCopy: true });
   return templates.filter(({ id }) => !matches.some((copy) => copy.id === id && copy.baseId === null));
 }
 
 /** Returns the database IDs of the current bases, by class ID. */
 export async function readCurrentBaseIds(
-  prisma: Database,
+  context: LookupContext,
   classIds: readonly number[],
 ): Promise<Map<number, number[]>> {
-  const { all } = await findClassBases(prisma, { classId: { in: [...classIds] } });
+  const { all } = await findClassBases(context, { classId: { in: [...classIds] } });
   const current = all.filter((base) => isCurrent(base, all));
   return new Map(classIds.map((id) => [id, current.flatMap((base) => (base.classId === id ? base.id : []))]));
 }

@@ -63,7 +63,7 @@ export async function findImageByChannel(
   if (!found) return undefined;
   const { pointer, versionId } = found;
   if (versionId === undefined) return { pointer, instances: [] };
-  const instances = await findServableWithReplicas(context.store.prisma, { versionId });
+  const instances = await findServableWithReplicas(context, { versionId });
   const { node } = request;
   if (typeof node !== 'string') return { pointer, instances };
   const inCluster = instances.filter((row) => row.clusterId === clusterIds[0]);

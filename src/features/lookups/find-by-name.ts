@@ -67,16 +67,17 @@ interface NameSearch extends Destination {
  * are excluded.
  */
 export async function findTemplatesByName(
-  prisma: Database,
+  context: LookupContext,
   { name, ...cluster }: ClusterFilter & { readonly name: string },
 ): Promise<ServableTemplate[]> {
+  const { prisma } = context.store;
   const inCluster = whereCluster(cluster);
   const originals = await prisma.template.findMany({
     where: { ...inCluster, name, ...whereActsAsOriginal, state: { not: 'MISSING' } },
     select: { vmid: true, clusterId: true, clusterIp: true },
   });
-  const servable = await findServable(prisma, { ...inCluster, ...whereMatchesName(name, originals) });
-  const found = await omitUnmatchedCopies(prisma, servable);
+  const servable = await findServable(context, { ...inCluster, ...whereMatchesName(name, originals) });
+  const found = await omitUnmatchedCopies(context, servable);
   const isPreferredCluster = await loadClusterPreference(prisma, {
     ...inCluster,
     OR: [{ name }, { proxmoxName: name }],
@@ -104,7 +105,7 @@ export async function listTemplatesByName(
   { store, now }: LookupContext,
   filter: ClusterFilter & { readonly name: string },
 ): Promise<ServableTemplate[]> {
-  const matches = await findTemplatesByName(store.prisma, filter);
+  const matches = await findTemplatesByName({ store, now }, filter);
   const found = matches.toSorted((a, b) => Number(a.hasStaleBase) - Number(b.hasStaleBase));
   // An evaluation is costly, and most names have one original.
   if (new Set(found.map(getOriginalVmid)).size <= 1) return found;
@@ -129,16 +130,16 @@ export async function findImageByName(
 
 /** Lists the result of `findTemplatesByName` for the destination, without class bases. */
 async function findOriginalsAndReplicas(
-  prisma: Database,
+  context: LookupContext,
   name: string,
   { clusterIds: [clusterId], named }: NameSearch,
 ): Promise<ServableTemplate[]> {
   // The location is unknown, but the lookup still reports a revocation first.
   if (clusterId === undefined)
-    return (await findTemplatesByName(prisma, { name })).filter(({ isClassTemplate }) => !isClassTemplate);
+    return (await findTemplatesByName(context, { name })).filter(({ isClassTemplate }) => !isClassTemplate);
   const originals = named.filter((row) => row.clusterId === clusterId && actsAsOriginal(row));
   const where = { ...whereCluster({ clusterId }), ...whereMatchesName(name, originals) };
-  const found = await findServable(prisma, where, { inClustersOf: [{ clusterId }] });
+  const found = await findServable(context, where, { inClustersOf: [{ clusterId }] });
   return found.filter((row) => !row.isClassTemplate && keepsName(row, name));
 }
 
@@ -164,7 +165,7 @@ async function findOriginalImage(
   const { name, node } = request;
   const named = search.named.filter(({ state }) => state !== 'PREVIOUS');
   if (named.length === 0) return undefined;
-  const matches = await findOriginalsAndReplicas(context.store.prisma, name, search);
+  const matches = await findOriginalsAndReplicas(context, name, search);
   const cluster = (await needsEvaluation(context, request, { ...search, matches }))
     ? await readUnscopedCluster(context, search.clusterIds[0])
     : undefined;
@@ -194,7 +195,7 @@ async function findBaseImage(
   if (clusterId === undefined) return undefined;
   const { store } = context;
   const inCluster = named.filter((row) => row.clusterId === clusterId);
-  const { matches: bases, all } = await readClassBases(store.prisma, inCluster);
+  const { matches: bases, all } = await readClassBases(context, inCluster);
   const matches = bases.filter(({ baseId }) => baseId !== null);
   if (matches.length === 0) return undefined;
   // An original keeps its name even if it is hidden from the caller, who then merely gets no base.

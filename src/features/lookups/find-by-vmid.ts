@@ -7,6 +7,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readClusterEvaluation } from '../placements/index.ts';
 import { readClassBases } from './bases.ts';
+import type { LookupContext } from './context.ts';
 import { hasSeveralOriginals } from './namesakes.ts';
 import { listBaseCandidates, type ClassBase } from './plan/bases.ts';
 import {
@@ -63,11 +64,14 @@ export async function findImageByVmid(
   context: { store: Store; clock: Pick<Clock, 'now'> },
   filter: OriginalFilter,
 ): Promise<VmidImage | null> {
-  const { prisma } = context.store;
-  const holders = filter.holders ?? (await readVmidHolders(prisma, filter));
+  const { store, clock } = context;
+  const holders = filter.holders ?? (await readVmidHolders(store.prisma, filter));
   const distribution = await findDistribution(context, { ...filter, holders });
   if (distribution) return { ...distribution, clusterId: distribution.original.clusterId };
-  const { matches, all } = await readClassBases(prisma, holders.filter(preferClusters(holders)));
+  const { matches, all } = await readClassBases(
+    { store, now: clock.now() },
+    holders.filter(preferClusters(holders)),
+  );
   const [base] = matches;
   return base ? { clusterId: base.clusterId, base, ...listBaseCandidates([base], all) } : null;
 }
@@ -81,31 +85,33 @@ export async function findDistribution(
   context: { store: Store; clock: Pick<Clock, 'now'> },
   filter: OriginalFilter,
 ): Promise<Distribution | null> {
-  const { prisma } = context.store;
-  const own = await findInstances(prisma, filter);
+  const lookup = { store: context.store, now: context.clock.now() };
+  const own = await findInstances(lookup, filter);
   if (own === null || own.original.clusterId === null) return own;
   const { clusterId, name } = own.original;
-  if (!(await hasSeveralOriginals({ store: context.store, now: context.clock.now() }, { clusterId, name })))
-    return own;
+  if (!(await hasSeveralOriginals(lookup, { clusterId, name }))) return own;
   const cluster = await readClusterEvaluation(context, clusterId);
   const ids = cluster ? listSubstituteIds(cluster, own) : [];
   if (ids.length === 0) return own;
-  return { ...own, instances: [...own.instances, ...(await findServable(prisma, { id: { in: ids } }))] };
+  return { ...own, instances: [...own.instances, ...(await findServable(lookup, { id: { in: ids } }))] };
 }
 
 /**
  * Locates an original and its replicas by the VMID of the original or, failing that, of a replica. Returns null if the
  * original may not be served, unless it has only lost a disk and still has an intact replica.
  */
-export async function findInstances(prisma: Database, filter: OriginalFilter): Promise<Distribution | null> {
-  const holders = filter.holders ?? (await readVmidHolders(prisma, filter));
+export async function findInstances(
+  context: LookupContext,
+  filter: OriginalFilter,
+): Promise<Distribution | null> {
+  const holders = filter.holders ?? (await readVmidHolders(context.store.prisma, filter));
   const isPreferredCluster = preferClusters(holders);
   const vmids = holders
     .filter((row) => isPreferredCluster(row) && !row.isClassTemplate && row.state !== 'MISSING')
     .flatMap(({ isReplica, sourceVmid }) => (isReplica ? (sourceVmid ?? []) : filter.vmid));
   if (vmids.length === 0) return null;
   const where = { ...whereCluster(filter), ...whereOriginalOrReplica(vmids) };
-  const rows = await readWithUsability(prisma, where, { inClustersOf: holders });
+  const rows = await readWithUsability(context, where, { inClustersOf: holders });
   const listMembers = (vmid: number | null) =>
     listDistributionMembers(rows.filter((row) => (row.isReplica ? row.sourceVmid : row.vmid) === vmid));
   const found = toDistribution(listMembers(filter.vmid), isPreferredCluster);
@@ -133,9 +139,12 @@ function whereOriginalOrReplica(vmids: number[]): Prisma.TemplateWhereInput {
 }
 
 /** Returns whether the template with a VMID holds a revoked build. */
-export async function isVmidRevoked(prisma: Database, holders: readonly VmidHolder[]): Promise<boolean> {
+export async function isVmidRevoked(
+  context: LookupContext,
+  holders: readonly VmidHolder[],
+): Promise<boolean> {
   const ids = holders.filter(preferClusters(holders)).map(({ id }) => id);
-  const rows = await readWithUsability(prisma, { id: { in: ids } }, { inClustersOf: holders });
+  const rows = await readWithUsability(context, { id: { in: ids } }, { inClustersOf: holders });
   return rows.some(({ unusableReason }) => unusableReason === 'REVOKED');
 }
 

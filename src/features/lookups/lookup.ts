@@ -83,7 +83,7 @@ async function lookUpVmid(context: LookupContext, request: VmidRequest): Promise
   const resolution = resolveVmid(request, {
     clusterIds: listClustersWithVmid(holders),
     image,
-    isRevoked: !image?.instances.length && (await isVmidRevoked(prisma, holders)),
+    isRevoked: !image?.instances.length && (await isVmidRevoked(context, holders)),
     availability,
   });
   const explain = async () => {

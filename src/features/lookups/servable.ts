@@ -5,10 +5,12 @@ import { whereNotOfDeletedClass } from '../../domain/class-deletion.ts';
 import { whereReplica } from '../../domain/template-role.ts';
 import { findUnusableReason } from '../../inventory/cloneable.ts';
 import { baseColumns, type BaseRow } from '../../inventory/lineage/base-copies.ts';
-import { getBuildKey, type Build } from '../../inventory/revocations.ts';
+import { getBuildKey, isRevoked as isRevokedAt, type Build } from '../../inventory/revocations.ts';
 import { areShared, readCloneStorages } from '../../inventory/shared-storage.ts';
 import { whereListed } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
+import { addDependencies } from '../../store/dependencies.ts';
+import type { LookupContext } from './context.ts';
 import { isDeleting } from './plan/deletions.ts';
 import type { CheckedTemplate, ServableTemplate } from './plan/types.ts';
 
@@ -54,17 +56,17 @@ interface ReadOptions {
 
 /** Lists the matching templates that may be cloned, sorted by ID. */
 export async function findServable(
-  prisma: Database,
+  context: LookupContext,
   where: Prisma.TemplateWhereInput,
   options?: ReadOptions,
 ): Promise<ServableTemplate[]> {
-  const rows = await readWithUsability(prisma, { AND: [where, whereNotOfDeletedClass] }, options);
+  const rows = await readWithUsability(context, { AND: [where, whereNotOfDeletedClass] }, options);
   return rows.filter(({ unusableReason }) => !unusableReason);
 }
 
 /** Lists the matching templates, sorted by ID, each with the reason why it may not be cloned, if any. */
 export async function readWithUsability(
-  prisma: Database,
+  { store: { prisma }, now }: LookupContext,
   where: Prisma.TemplateWhereInput,
   { allowOutdated, inClustersOf }: ReadOptions = {},
 ): Promise<(CheckedTemplate & BaseRow)[]> {
@@ -74,7 +76,9 @@ export async function readWithUsability(
   const revocations = await readRevokedBuilds(prisma, rows);
   return rows.map((row) => {
     const revocation = revocations.find(({ buildId }) => buildId === getBuildKey(row));
-    const isRevoked = revocation?.revokesLater === false;
+    // The column lags behind the clock, but stays false if the clock is set back.
+    const isRevoked = revocation !== undefined && (!revocation.revokesLater || isRevokedAt(revocation, now));
+    if (revocation && !isRevoked) addDependencies([], Number(revocation.revokedFrom));
     return {
       ...row,
       revokedFrom: revocation?.revokedFrom,
@@ -114,12 +118,12 @@ export const attachedReplica: Prisma.TemplateWhereInput = { ...whereReplica, sta
 
 /** Lists the matching templates and their replicas that may be served, sorted by VMID. */
 export async function findServableWithReplicas(
-  prisma: Database,
+  context: LookupContext,
   where: Prisma.TemplateWhereInput,
 ): Promise<ServableTemplate[]> {
   // Besides originals, this matches the replicas of a promoted build whose original is gone.
   const whereMember = { ...where, ...whereListed, state: { not: 'MISSING' } } as const;
-  const members = await prisma.template.findMany({
+  const members = await context.store.prisma.template.findMany({
     where: whereMember,
     select: { clusterId: true, vmid: true, isReplica: true },
   });
@@ -128,7 +132,7 @@ export async function findServableWithReplicas(
     .filter(({ isReplica }) => !isReplica)
     .map(({ clusterId, vmid }) => ({ ...wherePresentReplica, clusterId, sourceVmid: vmid }));
   const rows = await readWithUsability(
-    prisma,
+    context,
     { OR: [whereMember, ...whereReplicas] },
     { allowOutdated: true, inClustersOf: members },
   );

@@ -4,7 +4,7 @@ import { createRemedy, shellStep, toScannedGuest, type RemedyStep } from '../../
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
-import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
 import { findServable } from '../lookups/index.ts';
 import type { Evaluation } from '../placements/index.ts';
 import type { Suggestion } from './lost-builds.ts';
@@ -27,10 +27,11 @@ type Guest = Pick<
 
 /** Returns a suggestion, by template ID, for each such original among `guests` that has an intact replica. */
 export async function readStorageSuggestions(
-  prisma: Database,
+  context: { store: Store; now: number },
   guests: readonly Guest[],
   { images, evaluation }: { images: readonly KeptImage[]; evaluation: Evaluation },
 ): Promise<Map<number, Suggestion>> {
+  const { prisma } = context.store;
   const suggestions = new Map<number, Suggestion>();
   for (const guest of guests) {
     const { id, clusterId, node, vmid, integrity, isReplica, sourceClusterId } = guest;
@@ -41,7 +42,7 @@ export async function readStorageSuggestions(
       where: { clusterId, node, name: { in: names }, enabled: true },
     });
     if (available === names.length) continue;
-    const replicas = await findServable(prisma, {
+    const replicas = await findServable(context, {
       clusterId,
       isReplica: true,
       sourceVmid: vmid,

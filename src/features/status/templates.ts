@@ -93,7 +93,10 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     prisma,
     rows.filter(({ integrity }) => integrity === 'DISK_MISSING'),
   );
-  const forLostStorage = await readStorageSuggestions(prisma, rows, { images, evaluation });
+  const forLostStorage = await readStorageSuggestions({ store, now: clock.now() }, rows, {
+    images,
+    evaluation,
+  });
   return rows.flatMap((guest) => {
     const { integrity: code, integrityDetail } = guest;
     // `readUntrustedOriginals` reports the originals that have a verdict.

@@ -51,7 +51,7 @@ test('published content reaches no replica, lookup, family or other class, even 
     const own = { isClassTemplate: true, sourceVmid: original, classId: null, versionId: null };
     const base = { ...own, state: 'PRESENT', integrity: 'VERIFIED', assignedName: null };
     expect(published).toMatchObject([base, base]);
-    const nearest = (await findInstances(store.prisma, { clusterId, vmid: original }))?.instances.find(
+    const nearest = (await findInstances({ store, now: 0 }, { clusterId, vmid: original }))?.instances.find(
       ({ node }) => node === 'pve2',
     );
     expect(nearest).toMatchObject({ node: 'pve2', isReplica: true });

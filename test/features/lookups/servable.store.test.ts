@@ -9,9 +9,10 @@ import { startHub, type StartedHub } from '../../server/start-hub.ts';
 import { ManualClock } from '../../support/manual-clock.ts';
 
 const clusterId = 'lab';
+const clock = new ManualClock(Date.parse('2026-01-01T00:00:00Z'));
 let hub: StartedHub;
 beforeAll(async () => {
-  hub = await startHub({ empty: true });
+  hub = await startHub({ empty: true, clock });
   await hub.store.prisma.cluster.create({ data: { id: clusterId, name: 'lab', host: 'lab.test' } });
   await hub.store.prisma.node.createMany({
     data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })),
@@ -64,7 +65,7 @@ test.each([
 );
 
 test('a build is not returned by lookups or used for new classes once its revocation takes effect', async () => {
-  const context = { store: hub.store, clock: new ManualClock(Date.parse('2026-01-01T00:00:00Z')) };
+  const context = { store: hub.store, clock };
   const families = createFamilyService(context);
   const version = { pattern: 'debian-(?<version>.+)' };
   await families.save({ family: { name: 'debian', originals: { names: ['debian-*'] }, version } });
@@ -73,9 +74,14 @@ test('a build is not returned by lookups or used for new classes once its revoca
   expect(await lookUp()).toMatchObject({ nearest: { vmid: 100 } });
   expect(await findClassSource(9000)).toMatchObject({ vmid: 9000 });
 
+  const listNamed = async () => (await hub.query('{ templatesByName(name: "debian-1.0.0") { vmid } }')).data;
+  expect(await listNamed()).toMatchObject({ templatesByName: { length: 2 } });
+
+  // Nothing is written at that time, and the last response is in the cache.
   await context.clock.advance(60_000);
-  await reconcileFamilies(context);
+  expect(await listNamed()).toEqual({ templatesByName: [] });
   expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
+  await reconcileFamilies(context);
   for (const vmid of [9000, 100])
     await expect(findClassSource(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
 });
@@ -159,11 +165,14 @@ test.each([
   const original = { vmid: 9000 };
   await prisma.template.updateMany({ where: { vmid: 100 }, data: { name: 'copy' } });
   expect(await lookUp()).toMatchObject({ named: [original, { vmid: 100 }] });
-  expect(await findServableWithReplicas(prisma, original)).toMatchObject([{ vmid: 100 }, original]);
+  expect(await findServableWithReplicas({ store: hub.store, now: 0 }, original)).toMatchObject([
+    { vmid: 100 },
+    original,
+  ]);
 
   await prisma.template.updateMany({ where: { vmid: 100 }, data });
   expect(await lookUp()).toEqual({ nearest: null, named: [original], distribution: { nodes: [original] } });
-  expect(await findServableWithReplicas(prisma, original)).toMatchObject([original]);
+  expect(await findServableWithReplicas({ store: hub.store, now: 0 }, original)).toMatchObject([original]);
 });
 
 test('a replica that has yielded its name is found only by VMID', async () => {
@@ -178,6 +187,6 @@ test('an original does not lead to the replicas of its VMID in another cluster',
   await prisma.template.create({
     data: { clusterId: 'edge', vmid: 200, node: 'edge1', name: 'rocky', isReplica: true, sourceVmid: 9000 },
   });
-  const found = await findServableWithReplicas(prisma, { clusterId, vmid: 9000 });
+  const found = await findServableWithReplicas({ store: hub.store, now: 0 }, { clusterId, vmid: 9000 });
   expect(found.map(({ vmid }) => vmid)).toEqual([100, 9000]);
 });

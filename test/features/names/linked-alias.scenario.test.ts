@@ -89,9 +89,9 @@ test('an alias follows promotions, revocations and rollbacks across a link', asy
     const { name, vmid } = buildOriginal(version);
     const nodes = ['north1', 'north2', 'south1', 'south2'];
     expect(listHolders()).toEqual(nodes.map((node) => `${node} ${name}`));
-    const named = await findTemplatesByName(store.prisma, { name });
+    const named = await findTemplatesByName({ store, now: 0 }, { name });
     expect(new Set(named.map(({ node }) => node))).toEqual(new Set(nodes));
-    const distribution = await findInstances(store.prisma, { vmid });
+    const distribution = await findInstances({ store, now: 0 }, { vmid });
     expect(distribution?.original.name).toBe(name);
     expect(new Set(distribution?.instances.map(({ node }) => node))).toEqual(new Set(['north1', 'north2']));
   };
@@ -107,7 +107,7 @@ test('an alias follows promotions, revocations and rollbacks across a link', asy
   await apply(service.promote({ ...request, version: '2' }));
   await apply(service.revoke({ ...request, version: '2', reason: 'a leaked key' }));
   expect(listHolders()).toEqual([]);
-  expect(await findTemplatesByName(store.prisma, { name: 'os-2' })).toEqual([]);
+  expect(await findTemplatesByName({ store, now: 0 }, { name: 'os-2' })).toEqual([]);
   await apply(service.rollback(request));
   await expectServed(1);
 

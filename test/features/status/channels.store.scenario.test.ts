@@ -71,7 +71,7 @@ test('every view agrees with the lookup for each state and integrity of a replic
   for (const state of Object.values(TemplateState))
     for (const integrity of Object.values(Integrity)) {
       await change(201, { state, integrity });
-      const byName = await findTemplatesByName(store.prisma, { name: 'deb-200' });
+      const byName = await findTemplatesByName({ store, now: 0 }, { name: 'deb-200' });
       const placements = (await readClusters())[0]?.originals.find(({ vmid }) => vmid === 200)?.placements;
       const views = [
         await resolves('pve2'),

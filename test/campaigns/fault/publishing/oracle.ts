@@ -145,7 +145,10 @@ export class PublishingOracle {
     }
     const places = bases.map((base) => `${base.node} ${this.#readContent(base)}`);
     if (isReady && new Set(places).size < places.length) this.report('duplicates', 'a base');
-    const found = await findInstances(this.#environment.store.prisma, { vmid: original });
+    const found = await findInstances(
+      { store: this.#environment.store, now: this.#environment.clock.now() },
+      { vmid: original },
+    );
     for (const { vmid } of found?.instances ?? [])
       if (bases.some((base) => base.vmid === vmid)) this.report('wrongResolutions', `base ${vmid} is served`);
   }
