@@ -1,8 +1,9 @@
-import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { execFile, spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { chownSync, existsSync, mkdtempSync, readdirSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import pg from 'pg';
 import { findProgram } from './find-program.ts';
 import { reservePort } from './reserve-port.ts';
@@ -33,6 +34,11 @@ const postgresPath = findProgram(['postgres'], {
   setting: process.env['POSTGRES'],
   folders: listDebianFolders(),
 });
+
+/** Runs a program that belongs to the installed PostgreSQL, such as `pg_dump`. */
+export async function runPostgresTool(name: string, ...args: string[]): Promise<void> {
+  await promisify(execFile)(join(dirname(realpathSync(postgresPath ?? '')), name), args);
+}
 
 function listDebianFolders(): string[] {
   const versions = '/usr/lib/postgresql';

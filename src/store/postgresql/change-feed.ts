@@ -11,26 +11,27 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
-import { notifyChannel, writePrefix } from './listener.ts';
+import { notifyChannel, tablesIdSql, writePrefix } from './listener.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
 
+const findEndSql = `SELECT row_key || ${tablesIdSql} AS feed, pg_current_snapshot()::text AS snapshot, EXISTS (
+    SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmin($1::text::pg_snapshot)
+    AND NOT pg_visible_in_snapshot(position, $1::text::pg_snapshot)
+  ) AS moved FROM changed_rows WHERE kind = 'Feed'`;
+
 /**
  * Creates the PostgreSQL change feed. A cursor holds the feed ID and a snapshot (`0a1b2c.740:745:742`), so
- * transactions that commit out of order are not missed.
+ * transactions that commit out of order are not missed. Restored tables count as another feed.
  */
 export function createPostgresqlFeed(prisma: PrismaClient): ChangeFeed {
   return {
     findEnd: async (previous) => {
       // No transaction is visible in the snapshot 1:1:, so every entry counts as new.
-      const before = (previous === undefined ? undefined : parseCursor(previous)?.snapshot) ?? '1:1:';
-      const found =
-        await prisma.$queryRaw`SELECT row_key AS feed, pg_current_snapshot()::text AS snapshot, EXISTS (
-          SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmin(${before}::text::pg_snapshot)
-          AND NOT pg_visible_in_snapshot(position, ${before}::text::pg_snapshot)
-        ) AS moved FROM changed_rows WHERE kind = 'Feed'`;
+      const before = parseCursor(previous ?? '');
+      const found = await prisma.$queryRawUnsafe(findEndSql, before?.snapshot ?? '1:1:');
       const [{ feed, snapshot, moved }] = feedEndSchema.parse(found);
-      return previous === undefined || moved ? `${feed}.${snapshot}` : previous;
+      return previous === undefined || moved || feed !== before?.feed ? `${feed}.${snapshot}` : previous;
     },
     read: async ({ after, until, limit, except = [] }) => {
       const [from, to] = [parseCursor(after), parseCursor(until)];

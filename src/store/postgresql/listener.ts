@@ -27,8 +27,14 @@ const echoTimeoutMs = 1_500;
 /** The delay before testing LISTEN/NOTIFY again after a test notification failed to arrive. */
 const listenRetryMs = 60_000;
 
-/** The query that verifies that the connection is alive and still listening. */
-export const heartbeatQuery = 'SELECT pg_listening_channels()';
+/**
+ * An SQL expression that changes when the tables are replaced. `pg_restore` announces no write, because it creates the
+ * triggers after it has loaded the rows. Those triggers get new object IDs.
+ */
+export const tablesIdSql = `(SELECT to_hex(coalesce(sum(oid::bigint), 0)::bigint) FROM pg_trigger WHERE tgfoid = to_regproc('noted_tables'))`;
+
+/** The query that verifies that the connection is alive and still listening, and that the tables are the same. */
+export const heartbeatQuery = `SELECT pg_listening_channels(), ${tablesIdSql} AS tables`;
 /** Sends the test notification after each connect. */
 export const echoQuery = 'SELECT pg_notify($1, $2)';
 
@@ -113,7 +119,7 @@ export function openNotifyListener(
     if (closing.signal.aborted) return;
     if (!supportsNotify && !isPolling) warn(notifyUnavailableWarning);
     isPolling = !supportsNotify;
-    const heartbeat = supportsNotify ? assertListening : createSnapshotPoller(emit);
+    const heartbeat = supportsNotify ? createHeartbeat(emit) : createSnapshotPoller(emit);
     const end = supportsNotify || usesPgBouncer(url) ? Infinity : performance.now() + listenRetryMs;
     lastHeartbeatAt = performance.now();
     emit('');
@@ -158,13 +164,17 @@ async function abortAfterEchoTimeout(timeout: AbortController): Promise<void> {
 }
 
 /**
- * Sends a heartbeat. PostgreSQL delivers all earlier notifications before the result.
- *
- * @throws {Error} if the query ran on a session that is not listening.
+ * Returns a function that sends a heartbeat. PostgreSQL delivers all earlier notifications before the result. The
+ * function throws if the query ran on a session that is not listening.
  */
-async function assertListening(client: pg.Client): Promise<void> {
-  const { rows } = await client.query(heartbeatQuery);
-  if (rows.length === 0) throw new Error('The PostgreSQL session is no longer listening for notifications');
+function createHeartbeat(emit: (payload: string) => void): (client: pg.Client) => Promise<void> {
+  let seen: string | undefined;
+  return async (client) => {
+    const [row] = (await client.query<{ tables: string }>(heartbeatQuery)).rows;
+    if (!row) throw new Error('The PostgreSQL session is no longer listening for notifications');
+    if (seen !== undefined && row.tables !== seen) emit('');
+    seen = row.tables;
+  };
 }
 
 /**
