@@ -14,6 +14,8 @@ import { formatToken, generateTokenSecret, hashSecret, serializeTokenClusters } 
 export interface IssuedToken {
   readonly row: ApiToken;
   readonly text: string;
+  /** Whether the token is new, and the only one. */
+  readonly isFirst?: boolean;
 }
 
 /** Manages API tokens. Methods throw `AccessError` for invalid requests. */
@@ -36,16 +38,18 @@ export function createTokenService({ store, clock }: TokenServiceOptions): Token
       const { name, role, clusterIds, expiresAt } = parseTokenInput(input);
       validateExpiry(expiresAt, clock.now());
       const secret = generateTokenSecret();
-      const row = await store.transaction(async (database) => {
+      const { row, isFirst } = await store.transaction(async (database) => {
         await requireClusters(database, clusterIds ?? []);
         await requireRoom(database, clock.now());
         const clusters = serializeTokenClusters(clusterIds);
         const createdAt = new Date(clock.now());
-        return database.apiToken.create({
-          data: { name, role, clusters, expiresAt, createdAt, hash: hashSecret(secret) },
-        });
+        const data = { name, role, clusters, expiresAt, createdAt, hash: hashSecret(secret) };
+        return {
+          isFirst: (await database.apiToken.count()) === 0,
+          row: await database.apiToken.create({ data }),
+        };
       });
-      return { row, text: formatToken({ id: row.id, secret }) };
+      return { row, isFirst, text: formatToken({ id: row.id, secret }) };
     },
     revoke: (id) =>
       store.transaction(async (database) => {

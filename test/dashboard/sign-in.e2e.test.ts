@@ -106,6 +106,20 @@ describe('dashboard with token authentication', () => {
     await page.context().close();
   });
 
+  test('clears a shown token when the session ends', async () => {
+    const page = await signIn('/settings?view=tokens', await createViewer('departing', 'ADMIN'));
+    await page.getByRole('button', { name: 'New token' }).click();
+    await page.getByRole('dialog').getByLabel('Name').fill('shown once');
+    await pressInDialog(page, 'New token');
+    await page.getByRole('dialog', { name: 'Your new token' }).waitFor();
+    expect(await page.content()).toMatch(/thub_\d/);
+    const { apiToken: tokens } = dashboard.hub().store.prisma;
+    await tokens.updateMany({ where: { name: 'departing' }, data: { revokedAt: new Date() } });
+    await page.getByRole('dialog', { name: 'Sign in' }).waitFor();
+    await expect.poll(() => page.content()).not.toMatch(/thub_\d/);
+    await page.context().close();
+  });
+
   test('leaves a page that the new role may not open after a second sign-in', async () => {
     const page = await signIn('/links', await createViewer('replaced'));
     await page.getByRole('heading', { name: 'Links', exact: true }).waitFor();

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { roles, type Role } from '../../access/caller.ts';
 import { defaultTokenDays } from '../../domain/defaults.ts';
+import { firstTokenCaution } from '../../domain/first-token.ts';
 import { mutate, collectPages, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../api/graphql.ts';
@@ -8,7 +9,7 @@ import { createEnumParser, parsePositiveInt, parseDurationArgument } from '../ar
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
-import { styled } from '../output/text.ts';
+import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 /** The token fields printed by `template-hub token` commands with `--json`. */
@@ -132,8 +133,12 @@ export function registerToken(group: Command, context: CliContext): void {
   addApiOptions(rotate).action((id: number, options: TokenOptions) => rotateToken(id, options, context));
 }
 
-const createDocument = graphql(mutation('createToken', 'token apiToken { ...TokenFields }'), [tokenFields]);
-const rotateDocument = graphql(mutation('rotateToken', 'token apiToken { ...TokenFields }'), [tokenFields]);
+const createDocument = graphql(mutation('createToken', 'token notice apiToken { ...TokenFields }'), [
+  tokenFields,
+]);
+const rotateDocument = graphql(mutation('rotateToken', 'token notice apiToken { ...TokenFields }'), [
+  tokenFields,
+]);
 const revokeDocument = graphql(mutation('revokeToken', 'apiToken { ...TokenFields }'), [tokenFields]);
 
 async function createToken(name: string, options: CreateOptions, context: CliContext): Promise<void> {
@@ -156,12 +161,12 @@ function toExpiryTime(lifetimeMs: number, { clock }: CliContext): string {
 }
 
 function printIssuedToken(
-  { token, apiToken }: ResultOf<typeof createDocument>['payload'],
+  { token, notice, apiToken }: ResultOf<typeof createDocument>['payload'],
   options: ApiOptions,
   context: CliContext,
 ): void {
   if (options.json) {
-    writeJson(context.stdout, { ...apiToken, token });
+    writeJson(context.stdout, { ...apiToken, token, ...(notice && { notice }) });
     return;
   }
   writeBlocks(context, [
@@ -170,6 +175,7 @@ function printIssuedToken(
     token ?? '',
     'Send it as "Authorization: Bearer <token>",',
     'or set API_TOKEN for commands that use --server.',
+    ...(notice ? [createNote(styled('yellow', '!'), notice)] : []),
   ]);
 }
 
@@ -186,5 +192,5 @@ async function printTokens(options: ApiOptions, context: CliContext): Promise<vo
     return;
   }
   const hint = 'No tokens found. Create one with: template-hub token create <name> --role admin';
-  writeBlocks(context, tokens.length > 0 ? describeTokens(tokens) : [hint]);
+  writeBlocks(context, tokens.length > 0 ? describeTokens(tokens) : [hint, firstTokenCaution]);
 }

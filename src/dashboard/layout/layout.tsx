@@ -2,6 +2,7 @@ import { CircleUser, LockOpen, Search, ShieldAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
+import { firstTokenCaution } from '../../domain/first-token.ts';
 import { useAction } from '../actions/action.tsx';
 import { Toasts } from '../actions/toasts.tsx';
 import { activeRuns } from '../live/active-runs.ts';
@@ -186,7 +187,7 @@ function ReadAccessBanner() {
   return (
     <aside class="auth-banner" aria-label="Authentication">
       <ShieldAlert /> Without a token, you can only read. To make changes, run{' '}
-      <code>template-hub token create me --role admin</code> and sign in with that token.
+      <code>template-hub token create me --role admin</code> and sign in with that token. {firstTokenCaution}
     </aside>
   );
 }

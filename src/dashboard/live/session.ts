@@ -1,4 +1,4 @@
-import { computed } from '@preact/signals';
+import { computed, useSignalEffect } from '@preact/signals';
 import { readRefusal, send, unreachableMessage } from './client.ts';
 import { isSignedOut } from './connection.ts';
 import { claimDrafts, clearDrafts } from './drafts.ts';
@@ -168,6 +168,15 @@ function leave(next: string | undefined): void {
 export async function needsSignIn(): Promise<boolean> {
   const response = await requestAuth('/auth/session');
   return response?.status === 401;
+}
+
+/** Calls `forget` when the session ends. The page stays behind the sign-in form, and the next user may be another. */
+export function useSessionEnd(forget: () => void): void {
+  useSignalEffect(() => {
+    if (!isSignedOut.value) return;
+    // A request from before the user's new token was set can still be refused, although the session is valid.
+    void requestAuth('/auth/session').then((response) => response?.ok || forget());
+  });
 }
 
 export interface SignInOptions {

@@ -9,6 +9,7 @@ import type { GraphQLFieldResolver, GraphQLResolveInfo } from 'graphql';
 import { z } from 'zod';
 import type { AuditResult } from '../../access/audit-log.ts';
 import { createTokenCommand, describeCaller, isLocalCaller } from '../../access/caller.ts';
+import { firstTokenCaution } from '../../domain/first-token.ts';
 import { isValidIdempotencyKey } from '../../store/idempotency.ts';
 import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
@@ -120,7 +121,7 @@ export function denyField(
   if (parentType.name !== 'Mutation')
     audit?.recordDenial({ caller, clientAddress, action: fieldName, code: 'FORBIDDEN' });
   const advice = isLocalCaller(caller)
-    ? ` Without a token, this system gives read access only. Run "${createTokenCommand}", and use that token.`
+    ? ` Without a token, this system gives read access only. Run "${createTokenCommand}", and use that token. ${firstTokenCaution}`
     : '';
   const message = `Access to ${fieldName} is denied for ${describeCaller(caller)}.${advice}`;
   return new RequestError('FORBIDDEN', message);

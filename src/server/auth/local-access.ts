@@ -1,6 +1,7 @@
 /** Decides who gets in while authentication is off. */
 import type { FastifyRequest } from 'fastify';
 import { createTokenCommand, localAdmin, localViewer, type Caller } from '../../access/caller.ts';
+import { firstTokenCaution } from '../../domain/first-token.ts';
 import { isOpenOnLoopback } from '../paths.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import type { IdentifyLocalUser } from './local-user.ts';
@@ -18,11 +19,11 @@ export type LocalRequest = Pick<FastifyRequest, 'headers' | 'socket' | 'routeOpt
 
 type LocalAccess = { readonly caller: Caller } | { readonly denied: Reply };
 
-export const corsNeedsAuthMessage = `Requests from CORS_ORIGINS are refused while authentication is disabled. Run "${createTokenCommand}" or set API_TOKEN.`;
+export const corsNeedsAuthMessage = `Requests from CORS_ORIGINS are refused while authentication is disabled. Run "${createTokenCommand}" or set API_TOKEN. ${firstTokenCaution}`;
 
 const otherUser = replyError(
   401,
-  `Authentication is off, so only the server's own user and root have access. To let others in, run "${createTokenCommand}" as one of them, and use that token.`,
+  `Authentication is off, so only the server's own user and root have access. To let others in, run "${createTokenCommand}" as one of them, and use that token. ${firstTokenCaution}`,
   // The second parameter tells the dashboard to show this message.
   { 'www-authenticate': 'Bearer realm="Template Hub", authentication="off"' },
 );

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { FastifyRequest } from 'fastify';
 import { createTokenCommand } from '../../access/caller.ts';
+import { firstTokenCaution } from '../../domain/first-token.ts';
 import { isLoopbackAddress } from '../../lib/address-rule.ts';
 
 /** Matches the lower-case names of headers that reverse proxies, CDNs and tunnels add. */
@@ -23,7 +24,7 @@ export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: b
   return origin === undefined || isTrustedOrigin(origin, host) ? undefined : untrustedOriginMessage;
 }
 
-const advice = `Run "${createTokenCommand}" on the server, or set API_TOKEN.`;
+const advice = `Run "${createTokenCommand}" on the server, or set API_TOKEN. ${firstTokenCaution}`;
 const proxiedMessage = `Access through a proxy requires authentication, but no API token is configured. ${advice}`;
 const untrustedHostMessage = `Authentication is not configured, so only requests to localhost or an IP address are allowed, not to this host name. ${advice}`;
 const untrustedOriginMessage = `Authentication is not configured, so cross-site requests are not allowed. ${advice}`;

@@ -31,6 +31,7 @@ it('a running server picks up tokens that the CLI creates, rotates or revokes', 
   expect((await hub('stats', '--server', server.url)).code).toBe(0);
   const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
   const { token } = tokenSchema.parse(JSON.parse(created.stdout));
+  expect(created.stdout).toMatch(/every client needs one, including scripts that use the legacy/);
   const closed = await hub('stats', '--server', server.url, '--json');
   expect(JSON.parse(closed.stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
   expect(closed.stderr).toContain('Authentication required');
@@ -46,6 +47,7 @@ it('a running server picks up tokens that the CLI creates, rotates or revokes', 
     'lab',
     '--json',
   );
+  expect(viewer.stdout).not.toContain('every client');
   const viewerToken = tokenSchema.parse(JSON.parse(viewer.stdout));
   const rejected = await withToken(viewerToken.token, 'token', 'list', '--json');
   expect(JSON.parse(rejected.stderr)).toMatchObject({ error: { code: 'FORBIDDEN' } });

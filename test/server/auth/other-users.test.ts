@@ -112,3 +112,12 @@ it('a caller with a token gets in as any user, without a lookup', async () => {
   expect((await fetch(`${hub.url}/api/templates`)).status).toBe(401);
   expect(counts.lookups).toBe(0);
 });
+
+it('the advice to create a token says that the legacy routes then need one too', async () => {
+  const { hub } = await startFor('UNTRUSTED', { empty: true });
+  const response = await fetch(`${hub.url}/graphql?query={__typename}`);
+  expect(response.status).toBe(401);
+  expect(await response.text()).toMatch(
+    /token create.*every client needs one, including scripts that use the legacy/,
+  );
+});

@@ -9,7 +9,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { Age, createAgeColumn } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { usePageQuery } from '../../live/page-query.ts';
-import { canActAs, isHubAdmin, session } from '../../live/session.ts';
+import { canActAs, isHubAdmin, session, useSessionEnd } from '../../live/session.ts';
 import { formatDuration } from '../../texts/format.ts';
 import { Audit } from './audit.tsx';
 import { roleLabels, Tokens } from './tokens.tsx';
@@ -28,6 +28,8 @@ const viewLabels = { server: 'Server', webhooks: 'Webhooks', tokens: 'Tokens', a
  */
 export function SettingsPage() {
   const [isCreating, setCreating] = useState(false);
+  // The form of a new webhook shows its secret.
+  useSessionEnd(() => setCreating(false));
   const tabs = useTabs(viewLabels, 'server');
   const viewer = session.state.value.data?.viewer;
   const isAdmin = isHubAdmin.value;

@@ -1,6 +1,7 @@
 import { KeyRound } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { defaultTokenDays } from '../../../domain/defaults.ts';
+import { firstTokenCaution } from '../../../domain/first-token.ts';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable } from '../../components/data-table.tsx';
@@ -14,7 +15,7 @@ import { mutate } from '../../live/client.ts';
 import type { Outcome } from '../../live/outcome.ts';
 import { useOfferedQuery } from '../../live/page-query.ts';
 import { useAllPages } from '../../live/queries.ts';
-import { canActAs, ensureSession, session } from '../../live/session.ts';
+import { canActAs, ensureSession, session, useSessionEnd } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import {
   createTokenDocument,
@@ -37,6 +38,7 @@ export function Tokens({ isCreating, setCreating }: CreationProps) {
   const result = useAllPages(tokensDocument, []);
   const [opened, setOpened] = useState<OpenDialog>();
   const [secret, setSecret] = useState<string>();
+  useSessionEnd(() => setSecret(undefined));
   const close = () => {
     setOpened(undefined);
     setCreating(false);
@@ -228,7 +230,7 @@ function NewToken({ onCreated, onClose }: NewTokenProps) {
     <FormSheet title="New token" start="New token" action={create} onClose={onClose}>
       {isFirst && (
         <p class="notice warn">
-          The first token is an administrator token. Creating it turns on authentication and signs you in.
+          The first token is an administrator token, and signs you in. {firstTokenCaution}
         </p>
       )}
       <TextField {...bind('name')} isRequired />

@@ -1,5 +1,6 @@
 import type { ApiToken } from '../../../../prisma/types.ts';
 import type { IssuedToken, TokenService } from '../../../access/token-service.ts';
+import { firstTokenCaution } from '../../../domain/first-token.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
@@ -52,6 +53,11 @@ function defineSecretPayload(name: string, description: string) {
         description: "The token's metadata. Null on error.",
         resolve: ({ result }) => result?.row,
       }),
+      notice: t.string({
+        nullable: true,
+        description: 'Set when the first token is created. It says that every client now needs a token.',
+        resolve: ({ result }) => (result?.isFirst ? `Authentication is on. ${firstTokenCaution}` : null),
+      }),
     }),
   });
 }
@@ -67,7 +73,8 @@ defineMutation('createToken', {
   authScopes: { hubAdmin: true },
   type: CreatePayload,
   args: inputArgument(CreateTokenInput, 'The token to create.'),
-  description: 'Creates an API token. Its secret cannot be retrieved later.',
+  description:
+    'Creates an API token. Its secret cannot be retrieved later. Once a token exists, every client needs one.',
   run: ({ input }, context) => requireTokens(context).create(input),
 });
 
