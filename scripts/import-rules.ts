@@ -29,6 +29,14 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'features/replication',
     ...placed,
   ],
+  'features/previews': [
+    'features/builds',
+    'features/families',
+    'features/names',
+    'features/removals',
+    'features/replication',
+    ...placed,
+  ],
   'features/removals': ['features/replication', ...placed],
   'features/links': ['features/doctor', 'features/replication', ...placed],
   'features/status': [
@@ -66,6 +74,8 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
     'domain/channel-history.ts',
     'domain/clone-groups.ts',
     'domain/defaults.ts',
+    'domain/effects.ts',
+    'domain/first-token.ts',
     'domain/host-commands.ts',
     'domain/mutation.ts',
     'domain/name-search.ts',

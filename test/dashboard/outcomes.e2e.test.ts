@@ -121,7 +121,7 @@ describe('an action shows its real outcome', () => {
     await dashboard.hub().replicator?.request({ clusterId: 'beta', trigger: 'MUTATION' });
     await dashboard.hub().jobs?.settled();
     await page.getByLabel('Bandwidth (MiB/s)').fill('50');
-    await page.getByText('These changes do not affect the replication plan.').waitFor();
+    await page.getByText('The planned copies stay the same.').waitFor();
     await press(page, 'Discard changes');
   });
 

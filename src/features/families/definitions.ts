@@ -54,6 +54,8 @@ export interface FamilyChange extends Confirmed {
 export interface SavedFamily {
   readonly name: string;
   readonly members: readonly FamilyMember[];
+  /** The definition that a dry run has validated. */
+  readonly trial?: FamilySpec;
 }
 
 /**
@@ -79,7 +81,8 @@ export async function saveFamily(
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
   const members = listMembers(spec, before ? specs : [...specs, spec], originals);
-  if (!dryRun) await storeFamily(context, spec, { expectedDigest });
+  if (dryRun) return { name, members, trial: spec };
+  await storeFamily(context, spec, { expectedDigest });
   return { name, members };
 }
 
@@ -101,7 +104,7 @@ export async function storeFamily(
 }
 
 /** The sort position that places API-created families after families from the clusters file. */
-const apiFamilyPriority = 1_000_000;
+export const apiFamilyPriority = 1_000_000;
 
 /**
  * Deletes a family with its versions, channels and history. With `deleteTemplates`, later runs delete the templates

@@ -66,3 +66,12 @@ export {
 } from './spec.ts';
 export { createListingService, type ListingDelay, type ListingService } from './listing.ts';
 export { createNamingInputs } from './naming-inputs.ts';
+export {
+  describeModel,
+  listDeadlines,
+  readFamilyModel,
+  reconcileModel,
+  withDefinition,
+  withoutTemplates,
+  type FamilyModel,
+} from './model.ts';

@@ -6,7 +6,7 @@ import type { Store } from '../../store/store.ts';
 import type { FamilyTagLookup, NamingInputs } from '../names/index.ts';
 import { computeChannelTags } from './plan/channel-tags.ts';
 import { reconcileFamilies } from './reconciler.ts';
-import { readFamilies } from './repository.ts';
+import { readFamilies, type StoredFamily } from './repository.ts';
 
 interface NamingContext {
   readonly store: Store;
@@ -36,13 +36,23 @@ export async function loadFamilyTags({ store, clock }: NamingContext): Promise<F
     .filter(({ spec, _count: revoked }) => revoked.versions > 0 || setsNamesOrTags(spec))
     .map(({ name }) => name);
   if (names.length === 0) return () => undefined;
-  const families = await readFamilies(store.prisma, names);
+  return indexFamilyTags(await readFamilies(store.prisma, names), clock.now());
+}
+
+/** Indexes the tags of those families that have any at `now` (epoch milliseconds). */
+export function createFamilyTagLookup(families: readonly StoredFamily[], now: number): FamilyTagLookup {
+  const isManaged = ({ spec, versions }: StoredFamily) =>
+    namingFamilySchema.safeParse(spec).success || versions.some(({ revokedFrom }) => revokedFrom !== null);
+  return indexFamilyTags(families.filter(isManaged), now);
+}
+
+function indexFamilyTags(families: readonly StoredFamily[], now: number): FamilyTagLookup {
   const tagsByVersion = new Map(
     families.flatMap((family) => {
       const channels = family.spec.channels === 'tags' ? family.channels : [];
-      const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
+      const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, now) };
       return family.versions.map(
-        (version) => [version.id, { ...tags, isRevoked: isRevoked(version, clock.now()) }] as const,
+        (version) => [version.id, { ...tags, isRevoked: isRevoked(version, now) }] as const,
       );
     }),
   );

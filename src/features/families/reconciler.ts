@@ -1,42 +1,11 @@
-import { readRevokedBuilds } from '../../inventory/revocations.ts';
 import type { Clock } from '../../lib/clock.ts';
-import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readEvaluation, type Evaluation } from '../placements/index.ts';
-import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
-import {
-  computeCoverage,
-  computeDesiredFamily,
-  type Coverage,
-  type DesiredFamily,
-} from './plan/desired-state.ts';
-import {
-  findKeptForRollback,
-  findNewlyKept,
-  findOriginalsToRemove,
-  fingerprintRules,
-  rollbackWindowMs,
-} from './plan/retention.ts';
-import {
-  canJoinFamily,
-  countLocks,
-  lockFamilies,
-  readDetachedReplicas,
-  readFamilies,
-  readOriginals,
-  type StoredOriginal,
-} from './repository.ts';
+import { computeDiff, isEmptyDiff, readFamilyRecords } from './difference.ts';
+import { computeCoverage } from './plan/desired-state.ts';
+import { countLocks, lockFamilies, readFamilies } from './repository.ts';
 import { updateScheduledRevocations, writePendingRevocations } from './revocation-writer.ts';
-import {
-  diffRemovalNotices,
-  isChanged,
-  readRemovalNotices,
-  writeFamilies,
-  writeMembers,
-  writeRemovalNotices,
-  type Membership,
-  type RemovalNoticeChanges,
-} from './state-writer.ts';
+import { writeFamilies, writeMembers, writeRemovalNotices, type Membership } from './state-writer.ts';
 
 /** Returns a function that calls `reconcileFamilies`, unless nothing has changed since it last succeeded. */
 export function createFamilyReconciler(context: { store: Store; clock: Clock }): () => Promise<void> {
@@ -69,18 +38,6 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
   };
 }
 
-/** The difference between the stored and the desired state of all families. */
-interface FamilyDiff {
-  readonly changed: readonly DesiredFamily[];
-  /** Originals whose version changed. `version` is undefined if the original no longer has a version. */
-  readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
-  /** Replicas whose version changed. */
-  readonly replicas: readonly Membership[];
-  readonly removals: RemovalNoticeChanges;
-  /** The versions to record as kept by the current rules of their family. */
-  readonly kept: readonly { familyId: number; keptByRules: string; names: string[] }[];
-}
-
 /**
  * Updates version membership, version states and the `latest` channel of all families. Writes nothing if
  * nothing changed.
@@ -106,13 +63,13 @@ async function reconcileOnce(
   await updateScheduledRevocations(store.prisma, new Date(now));
   const coverage = computeCoverage(await readEvaluation({ store, clock }));
   const locks = await countLocks(store.prisma);
-  const diff = await computeDiff(store.prisma, coverage, { now, replacing });
+  const diff = computeDiff(await readFamilyRecords(store.prisma, now), coverage, { now, replacing });
   if (isEmptyDiff(diff)) return false;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
     const { changed, moved, replicas, kept, removals } = isDiffCurrent
       ? diff
-      : await computeDiff(database, coverage, { now, replacing });
+      : computeDiff(await readFamilyRecords(database, now), coverage, { now, replacing });
     const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
     const findVersion = await writeFamilies(database, changed, new Date(now));
     const others = await readFamilies(
@@ -139,87 +96,4 @@ async function reconcileOnce(
       });
   });
   return true;
-}
-
-function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, removed } }: FamilyDiff): boolean {
-  return [changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
-}
-
-async function computeDiff(
-  database: Database,
-  coverage: Coverage,
-  { now, replacing }: { now: number; replacing: number | undefined },
-): Promise<FamilyDiff> {
-  const families = await readFamilies(database);
-  const originals = await readOriginals(database, coverage.merged);
-  const decisions = assignBuilds({
-    families,
-    originals: originals.filter(canJoinFamily),
-    now,
-    replacing,
-    checkStandIn: coverage.checkStandIn,
-  });
-  const byFamily = Map.groupBy(decisions, ({ family }) => family);
-  const assigned = decisions.flatMap((decision) => decision.members);
-  const withTrustRule = await database.cluster.findMany({
-    where: { trust: { not: null } },
-    select: { id: true },
-  });
-  // An original is never removed by family rules that no longer match it, or from a cluster without a trust rule
-  // unless Template Hub built it.
-  const members = Map.groupBy(
-    assigned.filter(
-      ({ heldAs, family, original }) =>
-        !heldAs &&
-        (original.builtAs?.family === family || withTrustRule.some(({ id }) => id === original.clusterId)),
-    ),
-    ({ family }) => family,
-  );
-  const revocations = await readRevokedBuilds(database);
-  const detached = await readDetachedReplicas(database);
-  const orphanedBuilds = new Set(
-    detached.flatMap(({ state, buildId }) => (state === 'ORPHANED' ? buildId : [])),
-  );
-  const facts = { coverage, orphanedBuilds, revocations, now };
-  const recentMoves = await database.channelMove.findMany({
-    where: { at: { gt: new Date(now - rollbackWindowMs) } },
-    orderBy: { id: 'asc' },
-  });
-  const moves = Map.groupBy(recentMoves, ({ familyId }) => familyId);
-  const desired = families.map((family) => {
-    const keptForRollback = findKeptForRollback(moves.get(family.id) ?? [], now);
-    return computeDesiredFamily(family, {
-      ...facts,
-      keptForRollback,
-      decisions: byFamily.get(family.name) ?? [],
-    });
-  });
-  const idOf = new Map(
-    families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
-  );
-  const assignments = new Map(assigned.map((item) => [item.original.id, item]));
-  const latest = new Map(
-    desired.filter(({ family }) => family.spec.source).map((item) => [item.family.name, item.latest]),
-  );
-  const notices = await readRemovalNotices(database);
-  const removals = desired.flatMap(({ family: { name, spec: family }, versions }) => {
-    const retired = new Set(versions.flatMap((item) => (item.retiredAt === null ? [] : item.name)));
-    return [...findOriginalsToRemove({ family, members: members.get(name) ?? [], retired, notices, now })];
-  });
-  return {
-    changed: desired.filter(isChanged),
-    moved: originals.flatMap((original) => {
-      const { family, version } = assignments.get(original.id) ?? {};
-      const isSame = (version === undefined ? null : idOf.get(`${family} ${version}`)) === original.versionId;
-      return isSame ? [] : [{ original, family, version }];
-    }),
-    replicas: assignDetachedReplicas(detached, families, decisions, latest),
-    removals: diffRemovalNotices(notices, new Map(removals)),
-    kept: desired.flatMap(({ family, versions }) => {
-      const names = findNewlyKept({ family, versions }, now);
-      return names.length === 0
-        ? []
-        : { familyId: family.id, keptByRules: fingerprintRules(family.spec), names };
-    }),
-  };
 }

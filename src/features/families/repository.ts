@@ -34,7 +34,7 @@ export interface StoredFamily extends Pick<Family, 'id' | 'name' | 'fromFile' | 
 }
 
 /** A template that several families match belongs to the first: the lowest `priority`, and then the oldest. */
-const priorityOrder: Prisma.FamilyOrderByWithRelationInput[] = [{ priority: 'asc' }, { id: 'asc' }];
+export const priorityOrder: Prisma.FamilyOrderByWithRelationInput[] = [{ priority: 'asc' }, { id: 'asc' }];
 
 /** Reads the active families in priority order, optionally filtered by name. */
 export async function readFamilies(
@@ -129,7 +129,14 @@ export async function loadFamilyLookup(
     orderBy: priorityOrder,
     select: { spec: true },
   });
-  const specs = rows.map(({ spec }) => parseStoredFamily(spec));
+  return createFamilyLookup(
+    rows.map(({ spec }) => parseStoredFamily(spec)),
+    clusterId,
+  );
+}
+
+/** See `loadFamilyLookup`. `specs` are those of the active families, in priority order. */
+export function createFamilyLookup(specs: readonly FamilySpec[], clusterId: string): FamilyLookup {
   let assign: ReturnType<typeof createAssigner> | undefined;
   return (template) => {
     // Most scans need no lookup, so the patterns are compiled on first use.
@@ -218,12 +225,9 @@ const originalColumns = {
  *
  * For example, Proxmox stores no creation time for containers. A hand-made one that a scan discovered on 3 May has
  * `ctime` null, `builtAt` 3 May and no `builtAs`.
- *
- * @param merged - The row IDs of the originals that the policy treats as one template (`sameName: merge`).
  */
 export async function readOriginals(
   database: Pick<Database, 'template' | 'imageBuild'>,
-  merged: ReadonlySet<number> = new Set(),
 ): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: { ...whereActsAsOriginal, state: { not: 'MISSING' }, cluster: { configured: true } },
@@ -247,7 +251,6 @@ export async function readOriginals(
       ctime: createdInProxmoxAt?.getTime() ?? null,
       builtAt: createdInProxmoxAt ?? discoveredAt,
       builtAs: buildsByContent.get(row.buildId),
-      isMerged: merged.has(row.id),
     };
   });
 }

@@ -77,10 +77,17 @@ type SyncTables = Pick<Database, 'template' | 'appliedTags' | 'replicationStep' 
 /** Computes the name and the tags that each template of a cluster should have. */
 export async function planNamesAndTags(
   database: SyncTables,
-  { evaluation: { id: clusterId, policy, names, unconfirmed }, findFamily }: ManagedCluster,
+  { evaluation, findFamily }: ManagedCluster,
 ): Promise<{ plans: SyncPlan[]; gone: Drift['gone'] }> {
-  const { gone, guests } = await readSyncState(database, clusterId, findFamily);
-  const plans = guests.map((guest) => {
+  const { gone, guests } = await readSyncState(database, evaluation.id, findFamily);
+  return { plans: planGuests(guests, evaluation), gone };
+}
+
+export function planGuests(
+  guests: readonly SyncState[],
+  { policy, names, unconfirmed }: ClusterEvaluation,
+): SyncPlan[] {
+  return guests.map((guest) => {
     const { id, name: regular, assignedName: assigned } = guest.row;
     const name = names.get(id) ?? { regular, assigned, role: assigned === null ? 'regular' : 'kept' };
     // A replica that lost its original has no family, but its tag may be the last trace of a promotion.
@@ -94,7 +101,6 @@ export async function planNamesAndTags(
     );
     return planTemplate({ ...guest, channels }, policy.tags, name);
   });
-  return { plans, gone };
 }
 
 /** Returns the pending name and tag updates of a cluster. `now` is in epoch milliseconds. */
@@ -276,7 +282,20 @@ export async function readSyncState(
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const records = await database.appliedTags.findMany({ where });
-  const revocations = await readRevokedBuilds(database);
+  return computeSyncState({ rows, records, revocations: await readRevokedBuilds(database) }, findFamily);
+}
+
+/** What the database holds about the names and tags of one cluster. `rows` includes the missing templates. */
+export interface SyncRecords {
+  readonly rows: readonly Row[];
+  readonly records: readonly AppliedTags[];
+  readonly revocations: ReadonlyMap<string, RevocationTimes>;
+}
+
+export function computeSyncState(
+  { rows, records, revocations }: SyncRecords,
+  findFamily: FamilyTagLookup,
+): { guests: SyncState[]; gone: Drift['gone'] } {
   const recordsByKey = new Map(records.map((record) => [`${record.vmid} ${record.generation}`, record]));
   const findRecord = ({ vmid, generation }: Row) => recordsByKey.get(`${vmid} ${generation}`);
   // If two rows share a VMID, prefer the template that still exists.

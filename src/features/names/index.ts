@@ -12,5 +12,6 @@
 
 export { planNamesAndTags, type FamilyTagLookup, type ManagedCluster } from './drift.ts';
 export { handOverBeforeRemoval } from './handover.ts';
+export { predictNamesAndTags } from './model.ts';
 export { toChannelTag, type ChannelTags } from './plan/tags.ts';
 export { createNameReconciler, type NameReconciler, type NamingInputs } from './reconciler.ts';

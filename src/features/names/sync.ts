@@ -320,7 +320,7 @@ interface RecordContext {
   readonly clusterId: string;
 }
 
-const noFailure = {
+export const noFailure = {
   failures: 0,
   errorCode: null,
   errorMessage: null,

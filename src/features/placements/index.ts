@@ -95,6 +95,7 @@ export { isJustDeleted, type NameUse } from './name-uses.ts';
 export { findNamedOriginals, type NamedOriginal } from './named-originals.ts';
 export {
   avoidAliases,
+  findCreator,
   isAliasName,
   isWithdrawnName,
   listLostNames,
@@ -109,6 +110,7 @@ export {
 } from './aliases/conflicts.ts';
 export { listOutstandingWork, type OutstandingWork } from './outstanding.ts';
 export {
+  awaitsRun,
   findPlacementBlocker,
   needsRepair,
   needsReplica,
@@ -206,7 +208,13 @@ export { readServedTemplates, type ServedTemplate } from './served.ts';
 export { describeNeed, describeUnorderedBase, type Need } from './needs.ts';
 export { applyScan, createBlankState, type ClusterState } from './scanned-snapshot.ts';
 export { coversCluster, isInScope, listNamedVmids, type PlacementKey, type PlacementScope } from './scope.ts';
-export type { ClusterSnapshot, SnapshotTemplate } from './snapshot.ts';
+export {
+  describeProfiledRows,
+  toSnapshotFamily,
+  type ClusterSnapshot,
+  type FamilyRow,
+  type SnapshotTemplate,
+} from './snapshot.ts';
 export { forgetUnneededFailures, recordFreeSpaceAfterRollbacks } from './steps.ts';
 export { isUpToDate, needsNewCopy, permitsReplacement } from './replica-classes.ts';
 export { channelName, type DisputedChannel } from './aliases/unconfirmed.ts';

@@ -5,6 +5,8 @@
 
 import { z } from 'zod';
 import type {
+  ChannelMove,
+  Family,
   FamilyChannel,
   FamilyVersion,
   LinkState,
@@ -33,6 +35,12 @@ import { parseUpcomingWork, type UpcomingWork, type DueWork } from './due-work.t
 import { storedPolicySchema, type ReplicationPolicy } from './policy/policy.ts';
 import type { PlacementScope } from './scope.ts';
 import { readOpenSteps, type OpenSteps } from './steps.ts';
+
+/** A stored family, with its definition as JSON. */
+export interface FamilyRow extends Omit<Family, 'createdAt' | 'updatedAt'> {
+  readonly versions: readonly FamilyVersion[];
+  readonly channels: readonly FamilyChannel[];
+}
 
 export interface SnapshotChannel {
   readonly name: string;
@@ -208,36 +216,9 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
   const moveIds = lastMoves.flatMap(({ _max: { id } }) => id ?? []);
   const moves =
     moveIds.length > 0 ? await prisma.channelMove.findMany({ where: { id: { in: moveIds } } }) : [];
-  const previous = new Map(moves.map((move) => [`${move.familyId} ${move.channel}`, move.fromVersion]));
-  const confirmed = Map.groupBy(
-    moves.filter((move) => move.databaseId === databaseId),
-    ({ familyId }) => familyId,
-  );
-  const parsed = rows.map((row) => ({ ...row, rules: aliasRulesSchema.parse(JSON.parse(row.spec)) }));
+  const movesByFamily = Map.groupBy(moves, ({ familyId }) => familyId);
   const catalog: Catalog = {
-    families: parsed.map(({ id, name, dormant, rules, versions, channels }) => ({
-      id,
-      name,
-      dormant,
-      aliases: dormant ? {} : listAliases(rules),
-      homeClusters: listHomeClusters(rules),
-      claims: dormant ? undefined : rules.originals,
-      buildCluster: rules.source?.cluster,
-      hasRetention: !dormant && Object.keys(rules.keep ?? {}).length > 0,
-      hasChannelTags: !dormant && rules.channels === 'tags',
-      confirmedChannels: (confirmed.get(id) ?? []).map(({ channel }) => channel).sort(),
-      versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({
-        id: version.id,
-        name: version.name,
-        isRetired: retiredAt !== null,
-        isRevoked: isRevoked({ revokedFrom }, now),
-      })),
-      channels: channels.map(({ name: channel, versionId }) => ({
-        name: channel,
-        versionId,
-        previous: previous.get(`${id} ${channel}`) ?? null,
-      })),
-    })),
+    families: rows.map((row) => toSnapshotFamily(row, movesByFamily.get(row.id) ?? [], { now, databaseId })),
     links: describeLinks(links),
     revoked: new Set(revocations.flatMap((row) => (isRevoked(row, now) ? row.buildId : []))),
     built: new Set(builds.flatMap(({ buildId }) => buildId ?? [])),
@@ -257,6 +238,40 @@ export async function readCatalog(prisma: Database, now: number, databaseId: str
     versions.map((version) => ({ ...version, readySince: null })),
   ]);
   return { catalog, changesAt, revision };
+}
+
+/** Describes a family at `now` (epoch milliseconds). `lastMoves` has the last move of each of its channels. */
+export function toSnapshotFamily(
+  { id, name, dormant, spec, versions, channels }: FamilyRow,
+  lastMoves: readonly Pick<ChannelMove, 'channel' | 'fromVersion' | 'databaseId'>[],
+  { now, databaseId }: { now: number; databaseId: string },
+): SnapshotFamily {
+  const rules = aliasRulesSchema.parse(JSON.parse(spec));
+  return {
+    id,
+    name,
+    dormant,
+    aliases: dormant ? {} : listAliases(rules),
+    homeClusters: listHomeClusters(rules),
+    claims: dormant ? undefined : rules.originals,
+    buildCluster: rules.source?.cluster,
+    hasRetention: !dormant && Object.keys(rules.keep ?? {}).length > 0,
+    hasChannelTags: !dormant && rules.channels === 'tags',
+    confirmedChannels: lastMoves
+      .flatMap((move) => (move.databaseId === databaseId ? move.channel : []))
+      .sort(),
+    versions: versions.map(({ retiredAt, revokedFrom, ...version }) => ({
+      id: version.id,
+      name: version.name,
+      isRetired: retiredAt !== null,
+      isRevoked: isRevoked({ revokedFrom }, now),
+    })),
+    channels: channels.map(({ name: channel, versionId }) => ({
+      name: channel,
+      versionId,
+      previous: lastMoves.find((move) => move.channel === channel)?.fromVersion ?? null,
+    })),
+  };
 }
 
 function describeLinks(links: readonly LinkState[]): SnapshotLink[] {

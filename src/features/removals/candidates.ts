@@ -50,7 +50,15 @@ export async function readCandidates<Selected extends SelectedTemplate>(
   selected: readonly Selected[],
 ): Promise<(RemovalCandidate & { fingerprint: string; selection: Selected })[]> {
   if (selected.length === 0) return [];
-  const facts = await readFacts(context, clusterId);
+  return describeCandidates(await readGateRecords(context, clusterId), selected);
+}
+
+/** The pure part of `readCandidates`. */
+export function describeCandidates<Selected extends SelectedTemplate>(
+  records: GateRecords,
+  selected: readonly Selected[],
+): (RemovalCandidate & { fingerprint: string; selection: Selected })[] {
+  const facts = indexRecords(records);
   return selected.flatMap((selection) => {
     const row = facts.templates.get(selection.vmid);
     if (!row) return [];
@@ -59,7 +67,10 @@ export async function readCandidates<Selected extends SelectedTemplate>(
   });
 }
 
-async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: string) {
+export type GateRecords = Awaited<ReturnType<typeof readGateRecords>>;
+
+/** Reads what the gate needs to know about a cluster. `originals` are those of all clusters. */
+export async function readGateRecords({ store, clock, inputs }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' } } as const;
   const [rows, originals, families, { clusters, revoked, built }, pending, databaseLoss] = await Promise.all([
@@ -73,22 +84,32 @@ async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: st
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readDatabaseLoss(store, clusterId),
   ]);
-  const evaluation = clusters.find(({ id }) => id === clusterId);
+  return {
+    now: clock.now(),
+    rows,
+    originals,
+    families,
+    evaluation: clusters.find(({ id }) => id === clusterId),
+    revoked,
+    built,
+    pending,
+    databaseLoss,
+    availability: await readAvailability(prisma, clusterId),
+    findFamily: await inputs.loadFamilyLookup(prisma, clusterId),
+    linkedOriginals: await readLinkedOriginals(prisma, clusterId),
+    operatorBuilds: await inputs.listOperatorBuilds(prisma),
+  };
+}
+
+function indexRecords(records: GateRecords) {
+  const { rows, originals, families, evaluation, pending } = records;
   const versions = families.flatMap((family) => family.versions.map((version) => ({ ...version, family })));
   const members = rows.filter(
     (row) =>
       getTemplateRole(row) !== 'class-base' && row.integrity !== 'UNVERIFIED' && row.state !== 'PREVIOUS',
   );
   return {
-    now: clock.now(),
-    databaseLoss,
-    availability: await readAvailability(prisma, clusterId),
-    revoked,
-    built,
-    families,
-    findFamily: await inputs.loadFamilyLookup(prisma, clusterId),
-    linkedOriginals: await readLinkedOriginals(prisma, clusterId),
-    operatorBuilds: await inputs.listOperatorBuilds(prisma),
+    ...records,
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
     originals: evaluation?.originals ?? [],
@@ -122,7 +143,7 @@ async function readFacts({ store, clock, inputs }: RemovalContext, clusterId: st
   };
 }
 
-type Facts = Awaited<ReturnType<typeof readFacts>>;
+type Facts = ReturnType<typeof indexRecords>;
 type Version = NonNullable<ReturnType<Facts['versions']['get']>>;
 
 function describeCandidate(

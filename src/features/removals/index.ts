@@ -6,6 +6,7 @@
  * `previous-images.ts` keeps one replica of each replaced or deleted image.
  */
 
+export { describeCandidates, readGateRecords, type GateRecords } from './candidates.ts';
 export { recordDatabaseLoss } from './database-loss.ts';
 export {
   approveRemovals,
@@ -16,5 +17,6 @@ export {
   listPendingRemovals,
 } from './service.ts';
 export type { GateFamily } from './inputs.ts';
+export { findGateBlockers } from './plan/gate.ts';
 export { listCountedImages, maxPreviousImages } from './plan/previous-images.ts';
 export { keepPreviousImages } from './previous-images.ts';

@@ -29,6 +29,7 @@ export { listSameNames } from './plan/same-names.ts';
 export { adviseOnOfflineOriginal, lostNodeCondition } from './plan/offline-originals.ts';
 export { findSourceBlocker, postponedReason } from './plan/work.ts';
 export { explainRecoveryBlocker, findRecoveryBlocker } from './plan/recoverable.ts';
+export { createCauseFinder } from './plan/unwanted.ts';
 export { findRoute } from './plan/routes.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
@@ -69,6 +70,7 @@ export type {
   PlanLine,
   PlanPreview,
   PolicyChangeResult,
+  PolicyTrial,
   RecoveryPlan,
   RecoveryResult,
   RemainingGroup,

@@ -1,5 +1,4 @@
 import type { Confirmed } from '../../domain/confirmation.ts';
-import { whereActsAsOriginal } from '../../domain/template-role.ts';
 import {
   getCluster,
   runIdempotent,
@@ -8,7 +7,6 @@ import {
   type JobRuntime,
 } from '../../jobs/index.ts';
 import {
-  findUnknownPolicyNames,
   listScheduleWarnings,
   validatePolicy,
   type EffectivePolicy,
@@ -21,7 +19,8 @@ import {
   readPolicies,
   readPolicy,
 } from './effective-policy.ts';
-import { previewPlan } from './plan-preview.ts';
+import { previewPolicy } from './plan-preview.ts';
+import { checkPolicy } from './policy-checks.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
 
@@ -38,32 +37,23 @@ export async function setPolicy(
 ): Promise<PolicyChangeResult> {
   const { clusterId, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
-  const policy = validatePolicy(change.policy, await readPolicy(engine, clusterId));
+  const replaced = await readPolicy(engine, clusterId);
+  const policy = validatePolicy(change.policy, replaced);
   const effective = applyFilePause(engine, clusterId, policy);
   const pauseWarnings =
     effective.paused === policy.paused
       ? []
       : [`Replication of ${clusterId} stays paused until you remove "paused: true" from the clusters file`];
   const warnings = [...pauseWarnings, ...listScheduleWarnings(policy)];
+  const result = { clusterId, policy: effective, source: 'STORED' } as const;
+  const check = async () => [...warnings, ...(await checkPolicy(engine, cluster, { policy, replaced }))];
   if (dryRun) {
-    const [plan] = await previewPlan(engine, { clusterId }, await applyPause(engine, clusterId, policy));
-    return {
-      clusterId,
-      policy: effective,
-      source: 'STORED',
-      plan,
-      warnings: [...warnings, ...(plan?.warnings ?? [])],
-    };
+    const preview = await previewPolicy(engine, cluster, await applyPause(engine, clusterId, effective));
+    return { ...result, ...preview, warnings: [...new Set([...(await check()), ...preview.plan.warnings])] };
   }
   const storedAt = await storePolicy(engine, { ...change, policy });
   requestPlanRefresh(engine, cluster);
-  return {
-    clusterId,
-    policy: effective,
-    source: 'STORED',
-    storedAt,
-    warnings: [...warnings, ...(await checkPolicyNames(engine, clusterId, policy))],
-  };
+  return { ...result, storedAt, warnings: await check() };
 }
 
 /** Stores the effective policy with the given names added to `templates.exclude`. */
@@ -86,24 +76,6 @@ export async function excludeTemplates(
 function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster): void {
   cluster.hasNewPolicy = true;
   void wakeWorker(engine, cluster.id);
-}
-
-/** Warns about nodes, storages and templates that appear in the policy but not in the last scan. */
-async function checkPolicyNames(
-  { store: { prisma } }: ReplicationRuntime,
-  clusterId: string,
-  policy: ReplicationPolicy,
-): Promise<string[]> {
-  const where = { where: { clusterId }, select: { name: true } } as const;
-  const [nodes, storages] = await Promise.all([prisma.node.findMany(where), prisma.storage.findMany(where)]);
-  const listNames = (rows: readonly { name: string }[]) => [...new Set(rows.map(({ name }) => name))];
-  const originals = { clusterId, ...whereActsAsOriginal, state: { not: 'MISSING' } } as const;
-  const templates = await prisma.template.findMany({ where: originals, select: { vmid: true, name: true } });
-  return findUnknownPolicyNames(policy, {
-    nodes: listNames(nodes),
-    storages: listNames(storages),
-    templates,
-  });
 }
 
 async function storePolicy(

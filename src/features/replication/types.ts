@@ -6,7 +6,7 @@ import type { KeptImage } from '../../inventory/kept-images.ts';
 import type { ScanSubject } from '../../inventory/scan/subject.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
-import type { EffectivePolicy, PlacementStatus } from '../placements/index.ts';
+import type { ClusterSnapshot, EffectivePolicy, PlacementStatus } from '../placements/index.ts';
 import type {
   BaseRegistration,
   GateBlockerCode,
@@ -177,9 +177,20 @@ export interface PolicyChange extends Confirmed {
   idempotencyKey?: string;
 }
 
+/** What a scan and a plan have found under a policy that is only tried. */
+export interface PolicyTrial extends Pick<ClusterSnapshot, 'policy' | 'blockers'> {
+  readonly clusterId: string;
+  /** The rows as the scan would record them. */
+  readonly rows: readonly TemplateRow[];
+  /** The VMIDs of the replicas that get a new copy, rather than an update in place. */
+  readonly replacedVmids: readonly number[];
+}
+
 export interface PolicyChangeResult extends EffectivePolicy {
   /** The plan that the policy would produce. Set only for a dry run. */
   plan?: PlanPreview;
+  /** Set only for a dry run. */
+  trial?: PolicyTrial;
   /** Warnings about resources that the policy refers to but that do not exist in the cluster. */
   warnings?: string[];
 }

@@ -14,6 +14,7 @@ import { getStateLabel } from '../../output/format.ts';
 import { createTable, toDateCell } from '../../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../../output/writer.ts';
 import { readRulesFile } from '../../rules.ts';
+import { describeEffects } from '../effects.ts';
 import { aliasFields, describeAlias } from './aliases.ts';
 import {
   buildFields,
@@ -126,7 +127,7 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
     const members = [];
     for (const family of families) {
       const found = await requestSave(api, family, options.dryRun);
-      members.push(...found);
+      members.push(...found.members);
       if (!options.json) writeBlocks(context, describeSaved(parseFamilyOffline(family), found, options));
     }
     if (options.json) writeJson(context.stdout, members);
@@ -135,10 +136,10 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
 
 function describeSaved(
   family: FamilySpec,
-  found: Awaited<ReturnType<typeof requestSave>>,
+  { members, effects }: Awaited<ReturnType<typeof requestSave>>,
   { dryRun }: SaveOptions,
 ): Block[] {
-  const rows = found.map(({ version, name, vmid, clusterId, claimedBy }) => [
+  const rows = members.map(({ version, name, vmid, clusterId, claimedBy }) => [
     version ?? (claimedBy === null ? 'none' : `claimed by ${claimedBy}`),
     name,
     vmid,
@@ -148,8 +149,9 @@ function describeSaved(
     ? 'This family has no versions yet.'
     : 'No original templates match this family.';
   return [
-    found.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
+    members.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
     ...(family.removeOriginals ? removalNote : []),
+    ...describeEffects(effects),
     dryRun ? 'Nothing was saved (--dry-run).' : `Saved family ${family.name}.`,
     ...(family.source && !dryRun ? [`To build it now, run: template-hub family build ${family.name}`] : []),
   ];

@@ -4,13 +4,20 @@ import { dropAllNulls } from '../../../lib/validation.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
 import { selectFields, toEnumValue } from '../../rules.ts';
+import { effectFields } from '../effects.ts';
 
-const saveDocument = graphql(mutation('saveFamily', 'members { clusterId vmid name version claimedBy }'));
+const saveDocument = graphql(
+  mutation('saveFamily', 'members { clusterId vmid name version claimedBy } effects { ...EffectFields }'),
+  [effectFields],
+);
 
-/** Creates or replaces a family, and returns the originals that match it. */
+/** Creates or replaces a family, and returns the originals that match it. A dry run also returns the effects. */
 export async function requestSave(api: ApiClient, definition: unknown, dryRun = false) {
-  const { members } = await mutate(api, saveDocument, { definition: toDefinitionInput(definition), dryRun });
-  return members ?? [];
+  const { members, effects } = await mutate(api, saveDocument, {
+    definition: toDefinitionInput(definition),
+    dryRun,
+  });
+  return { members: members ?? [], effects };
 }
 
 /** Validates a family in the format of the clusters file, and converts it to GraphQL input. */

@@ -9,6 +9,7 @@ import { pluralize } from '../../output/format.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { editPolicy } from '../../rules.ts';
 import { selectCluster } from '../clusters/view.ts';
+import { describeEffects, effectFields } from '../effects.ts';
 import { fetchProblems } from '../status.ts';
 import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
 import {
@@ -54,7 +55,7 @@ export function registerPolicy(group: Command, context: CliContext): void {
     .argument('<cluster>', 'cluster ID')
     .argument('[change...]', 'key=value changes to the current policy')
     .option('--file <path>', 'replace the whole policy with the contents of this file')
-    .option('--dry-run', 'show the resulting replication plan without saving the policy')
+    .option('--dry-run', 'show the effects and the replication plan without saving the policy')
     .addHelpText('after', setExamples);
   addApiOptions(set).action((requestedId: string, changes: readonly string[], options: PolicyOptions) =>
     setPolicy(requestedId, changes, { options, context }),
@@ -99,9 +100,9 @@ function printPolicies(policies: readonly PolicyView[], options: PolicyOptions, 
 const setDocument = graphql(
   mutation(
     'setReplicationPolicy',
-    'policy { ...PolicyFields excludedNodes { name replicaCount } } plan { ...PlanFields } warnings',
+    'policy { ...PolicyFields excludedNodes { name replicaCount } } plan { ...PlanFields } effects { ...EffectFields } warnings',
   ),
-  [policyFields, planFields],
+  [policyFields, planFields, effectFields],
 );
 const resetDocument = graphql(
   mutation('resetReplicationPolicy', 'policy { ...PolicyFields excludedNodes { name replicaCount } }'),
@@ -129,20 +130,24 @@ async function setPolicy(
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const payload = await mutate(api, resetDocument, { clusterId });
-    await printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
+    await printPolicyResult(
+      clusterId,
+      { ...payload, plan: null, effects: null, warnings: [] },
+      { options, context },
+    );
   });
 }
 
 async function printPolicyResult(
   clusterId: string,
-  { policy, plan, warnings }: ResultOf<typeof setDocument>['payload'],
+  { policy, plan, effects, warnings }: ResultOf<typeof setDocument>['payload'],
   { options, context }: { options: PolicyOptions; context: CliContext },
 ): Promise<void> {
   if (!policy) throw new TypeError('A policy change without errors must return the policy');
   const { excludedNodes, ...settings } = policy;
   const view = toPolicyView(clusterId, settings);
   if (options.json) {
-    writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan }) });
+    writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan, effects }) });
     return;
   }
   const exclusions = describePolicyWarnings(
@@ -162,6 +167,8 @@ async function printPolicyResult(
   }
   writeBlocks(context, [
     ...describePlan(plan, await fetchProblems(options, context)),
+    ...describeEffects(effects),
+    ...describePolicyWarnings(warnings.filter((warning) => !plan.warnings.includes(warning))),
     ...exclusions,
     'Nothing was saved (--dry-run).',
   ]);

@@ -1,3 +1,4 @@
+import { effectFields } from '../../components/effects.tsx';
 import { runFields } from '../../live/fragments.ts';
 import { graphql, mutation, type ResultOf, type VariablesOf } from '../../live/graphql.ts';
 
@@ -298,7 +299,8 @@ export const revokeDocument = graphql(
 export const unrevokeDocument = graphql(mutation('unrevokeVersion', '__typename'));
 export const removeChannelDocument = graphql(mutation('removeChannel', '__typename'));
 export const saveDocument = graphql(
-  mutation('saveFamily', 'members { clusterId vmid name version claimedBy }'),
+  mutation('saveFamily', 'members { clusterId vmid name version claimedBy } effects { ...Effect }'),
+  [effectFields],
 );
 
 export type Definition = VariablesOf<typeof saveDocument>['input']['definition'];

@@ -3,6 +3,7 @@ import { bindForm, CheckField, SelectField, TextField } from '../../actions/fiel
 import { PageForm } from '../../actions/page-form.tsx';
 import { useDraft } from '../../actions/use-draft.ts';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
+import { Effects } from '../../components/effects.tsx';
 import { Card } from '../../components/page.tsx';
 import { mutate } from '../../live/client.ts';
 import { combineOutcomes, fail, hasFailed, succeeded, toWarnings } from '../../live/outcome.ts';
@@ -54,7 +55,10 @@ export function FamilyEditor({ stored, digest = '', origin, takenNames = [], onS
       return { ...fail(message, 'name'), plan: null };
     }
     const payload = await mutate(saveDocument, { definition, dryRun, expectedDigest: digest });
-    return { ...payload, plan: payload.members };
+    return {
+      ...payload,
+      plan: payload.members && { members: payload.members, effects: payload.effects ?? [] },
+    };
   };
   const isBuilt = form.origin === 'image';
   const definition = toDefinition(form, stored);
@@ -84,6 +88,9 @@ export function FamilyEditor({ stored, digest = '', origin, takenNames = [], onS
       isIncomplete={isBuilt && !isComplete}
       action={save}
     >
+      {preview.plan && (stored || preview.plan.effects.length > 0) && (
+        <Effects effects={preview.plan.effects} />
+      )}
       {isBuilt ? (
         <SourcePreview input={isComplete ? { definition } : undefined} />
       ) : (
@@ -96,17 +103,17 @@ export function FamilyEditor({ stored, digest = '', origin, takenNames = [], onS
   );
 }
 
-function MemberPreview({ preview }: { preview: Preview<readonly Member[]> }) {
+function MemberPreview({ preview }: { preview: Preview<{ members: readonly Member[] }> }) {
   const clusterNames = useClusterNames();
   return (
     <div aria-live="polite" aria-busy={preview.isLoading}>
       <p>
         {preview.plan
-          ? pluralize(preview.plan.length, 'matching template')
+          ? pluralize(preview.plan.members.length, 'matching template')
           : 'Complete the rules to see the matching templates.'}
       </p>
       <ul class="lines">
-        {preview.plan?.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
+        {preview.plan?.members.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
           <li key={`${clusterId}/${vmid}`} class="tags">
             {member.name} <small>{`${vmid} in ${clusterNames[clusterId] ?? clusterId}`}</small>
             <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag'}>

@@ -8,7 +8,8 @@ import { DraftNotices } from '../../actions/page-form.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { useDraft } from '../../actions/use-draft.ts';
 import { isInvalid, usePreview, type Preview } from '../../actions/use-preview.ts';
-import { formatGuest, Lines, PlanLines } from '../../components/plan-lines.tsx';
+import { Effects, type Effect } from '../../components/effects.tsx';
+import { Lines, PlanLines } from '../../components/plan-lines.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
 import { mutate } from '../../live/client.ts';
@@ -153,7 +154,10 @@ function describeState({ clusterId, nodes, paused, status, templateCount }: Poli
   return [paused, status, templateCount, nodes.map(({ state }) => state), runs.map(({ id }) => id)];
 }
 
-type PolicyPlan = Plan & { excludedNodes: readonly { name: string; replicaCount: number }[] };
+type PolicyPlan = Plan & {
+  excludedNodes: readonly { name: string; replicaCount: number }[];
+  effects: readonly Effect[];
+};
 
 interface Plans {
   /** The replication plan that results from the saved policy. */
@@ -174,7 +178,10 @@ async function fetchPlans(request: { clusterId: string; saved: PolicyInput; edit
 async function fetchPlan(clusterId: string, policy: PolicyInput) {
   const payload = await mutate(setPolicyDocument, { clusterId, policy, dryRun: true });
   const excludedNodes = payload.policy?.excludedNodes ?? [];
-  return { ...payload, plan: payload.plan && { ...payload.plan, excludedNodes } };
+  return {
+    ...payload,
+    plan: payload.plan && { ...payload.plan, excludedNodes, effects: payload.effects ?? [] },
+  };
 }
 
 /** Shows how the policy edits would change the replication plan, followed by the full plan. */
@@ -222,14 +229,14 @@ export function ExcludedNodes({
 }
 
 function Difference({ saved, edited }: { saved: PolicyPlan; edited: PolicyPlan }) {
-  const { placements, removed, retained } = comparePlans(saved, edited);
-  if (placements.length + removed.length + retained.length + edited.excludedNodes.length === 0)
-    return edited.errorMessage === null && <p>These changes do not affect the replication plan.</p>;
+  const placements = comparePlans(saved, edited);
   return (
     <>
+      <Effects effects={edited.effects} />
       <ExcludedNodes nodes={edited.excludedNodes}>
         You can remove excluded replicas here after saving.
       </ExcludedNodes>
+      {placements.length === 0 && edited.errorMessage === null && <p>The planned copies stay the same.</p>}
       {placements.length > 0 && <p>{pluralize(placements.length, 'copy', 'copies')} would change:</p>}
       <Lines
         items={placements.map(({ line, before, after }) => {
@@ -237,12 +244,6 @@ function Difference({ saved, edited }: { saved: PolicyPlan; edited: PolicyPlan }
           return `${line.sourceName} on ${line.targetNode}: ${from} → ${outcomeLabels[after]}`;
         })}
       />
-      {removed.length > 0 && (
-        <p class="notice warn">{pluralize(removed.length, 'more replica')} would be removed:</p>
-      )}
-      <Lines items={removed.map(formatGuest)} />
-      {retained.length > 0 && <p>{pluralize(retained.length, 'replica')} would no longer be removed:</p>}
-      <Lines items={retained.map(formatGuest)} />
     </>
   );
 }

@@ -2,6 +2,7 @@ import { defaultVmidRange } from '../../../domain/defaults.ts';
 import { replaceKeys } from '../../actions/field-errors.ts';
 import type { FieldTexts } from '../../actions/fields.tsx';
 import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
+import { effectFields } from '../../components/effects.tsx';
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, mutation, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
 
@@ -74,8 +75,11 @@ export const policyFields = graphql(`
 `);
 
 export const setPolicyDocument = graphql(
-  mutation('setReplicationPolicy', 'plan { ...Plan } policy { excludedNodes { name replicaCount } }'),
-  [planFields],
+  mutation(
+    'setReplicationPolicy',
+    'plan { ...Plan } effects { ...Effect } policy { excludedNodes { name replicaCount } }',
+  ),
+  [planFields, effectFields],
 );
 export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', '__typename'));
 

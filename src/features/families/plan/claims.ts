@@ -36,7 +36,7 @@ export interface BuildOriginal extends Original {
   /** The creation time in Proxmox, in epoch milliseconds. Null for containers. */
   readonly ctime: number | null;
   /** Whether the policy treats originals with this name as one template (`sameName: merge`). */
-  readonly isMerged: boolean;
+  readonly isMerged?: boolean;
 }
 
 export interface BuildFamily {

@@ -8,7 +8,7 @@ import { describeOriginal } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { compareVersions, isValidVersion, type VersionFacts } from './versions.ts';
 
-const dayMs = 24 * 60 * 60 * 1000;
+export const dayMs = 24 * 60 * 60 * 1000;
 
 /** How long a promotion keeps the version that its channel left, so that a rollback needs no copy. */
 export const rollbackWindowMs = 7 * dayMs;

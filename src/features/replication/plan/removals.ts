@@ -24,6 +24,7 @@ import type {
   PlannedRemoval,
   PlannedStep,
 } from './types.ts';
+import { findOrphanCause, isKeptOutdated, listUnneededCopies, mustRemoveCopies } from './unwanted.ts';
 
 interface RemovalContext extends PlanContext {
   /** The originals and link copies. */
@@ -46,12 +47,10 @@ interface RemovalDecision {
  */
 export function planCopyRemovals(planning: PlanContext, steps: readonly PlannedStep[]) {
   const { evaluation, templates, originals, bases } = planning;
-  const { surplus, replaced } = evaluation;
-  const unneeded = [...surplus, ...replaced, ...evaluation.bases.flatMap((base) => base.unneeded)];
   const context = {
     ...planning,
     byVmid: new Map(originals.map((original) => [original.vmid, original])),
-    unneeded: new Set(unneeded.map(({ id }) => id)),
+    unneeded: listUnneededCopies(evaluation),
     steps,
   };
   const decisions = [
@@ -76,7 +75,7 @@ function deferUntilChecked(removal: PlannedRemoval): DeferredPlannedRemoval {
 }
 
 function decideRemoval(replica: PlanTemplate, context: RemovalContext): RemovalDecision | undefined {
-  const { policy, evaluation, byVmid } = context;
+  const { evaluation, byVmid } = context;
   const { vmid, sourceVmid, state, mayBeNewer } = replica;
   if (!isOwnCopy(replica) || sourceVmid === null) return undefined;
   const removal = describeCopyRemoval(replica, sourceVmid, context);
@@ -89,15 +88,13 @@ function decideRemoval(replica: PlanTemplate, context: RemovalContext): RemovalD
   if (evaluation.abandoned.get(vmid)?.isDiscarded) return retirement;
   if (state === 'ORPHANED') {
     if (belongsToClass(replica) || !isSourceLost(replica, context)) return undefined;
-    if (evaluation.retiredOrphans.has(vmid)) return retirement;
-    return policy.orphans === 'remove'
-      ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' }
-      : undefined;
+    const cause = findOrphanCause(vmid, evaluation);
+    return cause === 'RETIRED' ? retirement : cause && { removal: { ...removal, cause }, when: 'NOW' };
   }
   // The replicas from before a template's registration as a class base are left to the administrator.
   const source = byVmid.get(sourceVmid);
   if (!source) return undefined;
-  if (mustRemoveCopies(source, context)) return retirement;
+  if (mustRemoveCopies(source, evaluation)) return retirement;
   // A link copy that needs approval is listed with its replicas, so that one approval covers the whole image.
   if (isTransferred(replica) && isReferencedByMarker(vmid, context))
     return mayBeNewer ? { removal: { ...removal, cause: 'REPLACED' }, when: 'LATER' } : undefined;
@@ -136,7 +133,7 @@ function scheduleRemoval(
   if (isUpToDate(copy)) {
     if (!source.observed) return undefined;
   } else {
-    if (source.policy.outdated !== 'replace' && !isExposed(copy)) return undefined;
+    if (isKeptOutdated(copy, source.policy)) return undefined;
     const isPlanned = steps.some((step) => step.sourceVmid === source.vmid && step.targetNode === copy.node);
     if (isPlanned && (isNeeded(copy) || isExposed(copy))) return 'LATER';
   }
@@ -158,15 +155,6 @@ function isSourceLost(orphan: PlanTemplate, context: PlanContext): boolean {
   return gone.some((vmid) => vmid === orphan.sourceVmid) && !maySourceReappear(orphan, context);
 }
 
-/**
- * Returns whether the copies of an original must be removed. If a removed family built the original, the
- * administrator's choice to delete or keep its templates decides. Otherwise they are removed if the original's
- * version is retired.
- */
-function mustRemoveCopies({ vmid, withdrawal }: PlanOriginal, { evaluation }: PlanContext): boolean {
-  return evaluation.abandoned.get(vmid)?.isDiscarded ?? withdrawal === 'RETIRED';
-}
-
 /** Selects a previous image whose days are over. */
 function decideExpiry(copy: PlanTemplate, context: PlanContext): RemovalDecision | undefined {
   if (!hasExpired(copy, context.observation.at)) return undefined;
@@ -176,7 +164,7 @@ function decideExpiry(copy: PlanTemplate, context: PlanContext): RemovalDecision
 
 /** Selects a link copy for removal if its version is retired. */
 function decideLinkCopyRemoval(copy: PlanOriginal, context: PlanContext): RemovalDecision | undefined {
-  if (!isTransferred(copy) || !mustRemoveCopies(copy, context)) return undefined;
+  if (!isTransferred(copy) || !mustRemoveCopies(copy, context.evaluation)) return undefined;
   const removal = describeCopyRemoval(copy, copy.vmid, context);
   return removal && { removal: { ...removal, cause: 'RETIRED' }, when: 'NOW' };
 }

@@ -6,9 +6,11 @@ import type {
   RevocationResult,
   SavedFamily,
 } from '../../../features/families/index.ts';
+import { previewFamilyEffects } from '../../../features/previews/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { digestField, expectedDigestField } from '../confirmations.ts';
+import { EffectRef, effectsDescription } from '../effects.ts';
 import { defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
 import {
   defineMutation,
@@ -240,7 +242,7 @@ const SaveFamilyInput = defineInput('saveFamily', (t) => ({
   definition: t.field({ type: FamilyDefinition.input, required: true, description: 'The complete family.' }),
   dryRun: dryRunField(
     t,
-    'If true, the family is not saved, and the mutation only returns the original templates that match its rules.',
+    'Whether to return the matching originals and the effects without saving the family.',
   ),
   expectedDigest: expectedDigestField(t, `${descriptions.digest}, or an empty string for a new family`),
 }));
@@ -284,6 +286,13 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
       description:
         'The original templates that match the rules of the family, newest version first. Null on error.',
       resolve: ({ result }) => (result ? [...result.members] : null),
+    }),
+    effects: t.field({
+      type: [EffectRef],
+      nullable: true,
+      description: effectsDescription,
+      resolve: ({ result }, _args, context) =>
+        result?.trial && previewFamilyEffects(context, result.trial, result.members),
     }),
   }),
 });

@@ -1,8 +1,10 @@
+import { previewPolicyEffects } from '../../../features/previews/index.ts';
 import type { PolicyChangeResult } from '../../../features/replication/index.ts';
 import { dropAllNulls } from '../../../lib/validation.ts';
 import { readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
 import { expectedDigestField } from '../confirmations.ts';
+import { EffectRef, effectsDescription } from '../effects.ts';
 import { defineInput, dryRunField, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, defineMutation } from '../payloads.ts';
 import { ReplicationPlan } from './plan.ts';
@@ -47,7 +49,7 @@ const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
   policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
   dryRun: dryRunField(
     t,
-    'Whether to preview the replication plan under the new policy without saving that policy.',
+    'Whether to preview the effects of the new policy and its replication plan, without saving it.',
   ),
   expectedDigest: expectedDigestField(t, digestSource),
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
@@ -71,6 +73,12 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
       nullable: true,
       description: 'The replication plan under the new policy. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
+    }),
+    effects: t.field({
+      type: [EffectRef],
+      nullable: true,
+      description: effectsDescription,
+      resolve: ({ result }, _args, context) => result?.trial && previewPolicyEffects(context, result.trial),
     }),
     warnings: t.stringList({
       description:

@@ -19,30 +19,22 @@ function line(targetNode: string, state: Line['state'], method: string | null = 
   };
 }
 
-function plan(lines: Line[], remove: Plan['remove'] = []): Plan {
-  return { clusterId: 'lab', errorMessage: null, lines, remove, keep: [] };
+function plan(lines: Line[]): Plan {
+  return { clusterId: 'lab', errorMessage: null, lines, remove: [], keep: [] };
 }
 
-it('comparePlans reports the placements and removals that differ between two plans', () => {
-  const [first, second] = [1, 2].map((vmid) => ({
-    vmid,
-    name: `replica-${vmid}`,
-    node: 'b',
-    cause: 'REPLACED' as const,
-  }));
-  const before = plan(
-    [line('a', 'PRESENT'), line('b', 'WAITING', 'LOCAL'), line('c', 'WAITING')],
-    first && [first],
-  );
-  const after = plan([line('a', 'EXCLUDED'), line('b', 'WAITING'), line('c', 'WAITING')], second && [second]);
-  const { placements, removed, retained } = comparePlans(before, after);
+it('comparePlans reports the placements that differ between two plans', () => {
+  const before = plan([line('a', 'PRESENT'), line('b', 'WAITING', 'LOCAL'), line('c', 'WAITING')]);
+  const after = plan([line('a', 'EXCLUDED'), line('b', 'WAITING'), line('c', 'WAITING')]);
   expect(
-    placements.map((placement) => [placement.line.targetNode, placement.before, placement.after]),
+    comparePlans(before, after).map((placement) => [
+      placement.line.targetNode,
+      placement.before,
+      placement.after,
+    ]),
   ).toEqual([
     ['a', 'PRESENT', 'EXCLUDED'],
     ['b', 'COPIED', 'WAITING'],
   ]);
-  expect(removed).toEqual([second]);
-  expect(retained).toEqual([first]);
-  expect(comparePlans(after, after)).toEqual({ placements: [], removed: [], retained: [] });
+  expect(comparePlans(after, after)).toEqual([]);
 });
