@@ -7,6 +7,7 @@ import type { ObservedStorage } from '../observation.ts';
 import {
   digestKeys,
   isSalted,
+  isUnusedFirewall,
   mayBeRehashed,
   type Inheritance,
   type InheritanceRecord,
@@ -72,14 +73,19 @@ export function listUnrelatedDifferences(first: InheritedValues, second: Inherit
   const isComparable = passwords.includes('') || !passwords.some(isSalted);
   return digestKeys
     .filter((key) => key !== 'cipassword' || isComparable)
-    .filter((key) => key in first && key in second && first[key] !== second[key]);
+    .filter((key) => differ(key, first[key], second[key]));
 }
 
 /** Returns whether a digest differs, or undefined if that is unknown. */
 function compareDigest(key: string, { [key]: first }: InheritedValues, { [key]: second }: InheritedValues) {
   // The settings show whether there is a password at all.
   if (key === 'cipassword' && (first === '' || second === '')) return false;
-  return first === undefined || second === undefined ? undefined : first !== second;
+  return differ(key, first, second);
+}
+
+function differ(key: string, first: string | undefined, second: string | undefined): boolean | undefined {
+  if (first === undefined || second === undefined) return undefined;
+  return first !== second && !(key === 'firewall' && isUnusedFirewall(first) && isUnusedFirewall(second));
 }
 
 function compareValues({ values }: Inheritance, expected: ExpectedInheritance) {

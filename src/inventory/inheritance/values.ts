@@ -103,6 +103,43 @@ export function digestFirewall({ options, rules, aliases, ipsets }: GuestFirewal
   return digest([formatFields(options), rules.map(formatFields), formatSet(aliases), sets]);
 }
 
+/**
+ * The values that a firewall option has if it is not set. The schema's default for `dhcp` is 0, but the rules treat an
+ * unset option as 1 (`vm_option_properties` and `ruleset_create_vm_chain` in pve-firewall).
+ */
+const defaultFirewallOptions = {
+  enable: [0],
+  dhcp: [0, 1],
+  ipfilter: [0],
+  log_level_in: ['nolog'],
+  log_level_out: ['nolog'],
+  macfilter: [1],
+  ndp: [1],
+  policy_in: ['DROP'],
+  policy_out: ['ACCEPT'],
+  radv: [0],
+};
+
+let unusedFirewalls: ReadonlySet<string> | undefined;
+
+/**
+ * Returns whether a digest is that of a firewall that is off and has only default options, like a guest without a
+ * firewall file. A record keeps only the digest, so it is looked up among those of all 1,536 such files.
+ */
+export function isUnusedFirewall(firewall: string): boolean {
+  unusedFirewalls ??= new Set(
+    listDefaultOptions().map((options) => digestFirewall({ options, rules: [], aliases: [], ipsets: [] })),
+  );
+  return unusedFirewalls.has(firewall);
+}
+
+function listDefaultOptions(): FirewallFields[] {
+  let files: FirewallFields[] = [{}];
+  for (const [key, values] of Object.entries(defaultFirewallOptions))
+    files = files.flatMap((file) => [file, ...values.map((value) => ({ ...file, [key]: value }))]);
+  return files;
+}
+
 function formatFields(fields: FirewallFields): string {
   const kept = Object.entries(fields).filter(([key]) => !ignoredFields.has(key));
   return kept

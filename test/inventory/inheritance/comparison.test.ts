@@ -138,3 +138,18 @@ test.each<[Record<string, string>, Record<string, string>, string[]]>([
 ])('the unrelated guests %j and %j differ in %j', (first, second, keys) => {
   expect(listUnrelatedDifferences(first, second)).toEqual(keys);
 });
+
+test.for<[Record<string, string | number>, string]>([
+  [{ enable: 0 }, 'VERIFIED'],
+  [{ enable: '0', dhcp: 0, macfilter: 1, policy_in: 'DROP', log_level_in: 'nolog', digest: 'a' }, 'VERIFIED'],
+  [{ enable: 1 }, 'OUTDATED'],
+  [{ enable: 0, policy_in: 'ACCEPT' }, 'OUTDATED'],
+])('between no firewall file and one with the options %j, a copy is %s', ([options, integrity]) => {
+  const empty = { options: {}, rules: [], aliases: [], ipsets: [] };
+  const none = has({ firewall: digestFirewall(empty) });
+  const written = has({ firewall: digestFirewall({ ...empty, options }) });
+  expect([check(none, written), check(written, none)]).toEqual([integrity, integrity]);
+  expect(listUnrelatedDifferences(none.values, written.values)).toEqual(
+    integrity === 'VERIFIED' ? [] : ['firewall'],
+  );
+});
