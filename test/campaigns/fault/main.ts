@@ -7,6 +7,7 @@ import { parseArgs } from 'node:util';
 import { createRandom } from '../../features/replication/support/random.ts';
 import { planBaseRuns } from './bases/plan.ts';
 import { planBuildRuns } from './builds/plan.ts';
+import { runEverydayCampaign } from './everyday/campaign.ts';
 import { planFamilyRuns } from './families/plan.ts';
 import { planLinks } from './links/plan-links.ts';
 import { runMultiServerCampaign } from './multi-server/run.ts';
@@ -30,6 +31,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
        npm run -s fault -- --builds [--runs 100] [--seed 1] [--share 0.2]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
+       npm run -s fault -- --everyday [--runs 20] [--seed 1] [--only INDEX]
        npm run -s fault -- --shapes [--runs 100] [--seed 1] [--replay SEED:INDEX]
        npm run -s fault -- --year [--runs 3] [--seed 1] [--weeks 52] [--only INDEX]
        npm run -s fault -- --sweep [--only OPERATION,...] [--replay CASE] [--workers N]
@@ -43,6 +45,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --publishing   run only the third of --classes in which a teacher publishes and resets VMs
 --bases        run only the quarter of --classes in which a teacher changes registered bases
 --people       mix human actions with runs and crashes, and check what is served and deleted
+--everyday     edit, clone and back up templates, and check that nothing is needlessly withheld or copied
 --shapes       run the quick start on generated clusters, and clone by name on every node
 --year         leave a server unattended with weekly images, and check the nodes and the status
 --sweep        fail each request and task of each operation in turn, and let people act in each phase
@@ -68,6 +71,7 @@ const { values } = parseArgs({
     builds: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     people: { type: 'boolean', default: false },
+    everyday: { type: 'boolean', default: false },
     shapes: { type: 'boolean', default: false },
     year: { type: 'boolean', default: false },
     sweep: { type: 'boolean', default: false },
@@ -88,7 +92,7 @@ const campaign = (['families', 'links', 'builds', 'publishing', 'bases'] as cons
   (name) => values[name],
 );
 const names = campaign ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
-const runs = Number(values.runs ?? (values.year ? 3 : 500));
+const runs = Number(values.runs ?? (values.year ? 3 : values.everyday ? 20 : 500));
 const [seed, share, workers] = [values.seed, values.share, values.workers].map(Number);
 if (
   !names.every((name) => name in scenarios) ||
@@ -100,6 +104,7 @@ if (
 }
 
 if (values.people) process.exit(await reportPeople(Number(values.shrink)));
+if (values.everyday) process.exit(await reportEveryday());
 if (values.shapes) process.exit(await reportShapes());
 if (values.year) process.exit(await reportYear(Number(values.weeks)));
 if (values.sweep) process.exit(await reportSweep());
@@ -220,6 +225,13 @@ async function reportPeople(shrink: number): Promise<number> {
   return passed ? 0 : 1;
 }
 
+/** Runs the campaign of harmless acts and returns the exit code. */
+async function reportEveryday(): Promise<number> {
+  const selected = selectIndexes().map((index) => ({ seed: seed ?? 1, index }));
+  const isVerbose = values.verbose || values.only !== undefined;
+  return (await runEverydayCampaign(selected, { workers: workers ?? 1, isVerbose, log: printLine })) ? 0 : 1;
+}
+
 /** Runs the campaign of cluster shapes and returns the exit code. */
 async function reportShapes(): Promise<number> {
   const run = values.replay === undefined ? undefined : (/^(\d+):(\d+)$/.exec(values.replay) ?? fail(usage));
@@ -231,13 +243,9 @@ async function reportShapes(): Promise<number> {
 
 /** Runs the campaign of unattended years and returns the exit code. */
 async function reportYear(weeks: number): Promise<number> {
-  const { only } = values;
-  const indexes = [...Array.from({ length: runs }).keys()].filter(
-    (index) => only === undefined || index === Number(only),
-  );
-  if (!(Number.isInteger(weeks) && weeks > 0) || indexes.length === 0) fail(usage);
-  const isVerbose = values.verbose || only !== undefined;
-  const years = indexes.map((index) => ({ seed: seed ?? 1, index, weeks, isVerbose }));
+  if (!(Number.isInteger(weeks) && weeks > 0)) fail(usage);
+  const isVerbose = values.verbose || values.only !== undefined;
+  const years = selectIndexes().map((index) => ({ seed: seed ?? 1, index, weeks, isVerbose }));
   return (await runYearCampaign(years, { workers: workers ?? 1, log: printLine })) ? 0 : 1;
 }
 
@@ -276,6 +284,14 @@ async function reportMultiServer(servers: number): Promise<number> {
   });
   printLine(line);
   return passed ? 0 : 1;
+}
+
+/** Lists the indexes of all runs, or the one that `--only` names. */
+function selectIndexes(): number[] {
+  const indexes = [...Array.from({ length: runs }).keys()].filter(
+    (index) => values.only === undefined || index === Number(values.only),
+  );
+  return indexes.length > 0 ? indexes : fail(usage);
 }
 
 function describeRun({ killedAt, notes }: RunReport): string {
