@@ -146,5 +146,7 @@ function keepIdentity(key: string, wanted: string | undefined, current = ''): st
   }
   if (!/^net\d+$/.test(key)) return wanted;
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');
-  return wanted?.replace(pattern, pattern.exec(current)?.[0] ?? '');
+  const parts = wanted?.replace(pattern, pattern.exec(current)?.[0] ?? '').split(',');
+  // `virtio=<MAC>` leaves the model, whereas `hwaddr=<MAC>` would leave a key without a value.
+  return parts?.filter((part) => part !== 'hwaddr' && part !== 'macaddr').join(',');
 }

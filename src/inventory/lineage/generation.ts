@@ -20,10 +20,10 @@ const otherEfiSizes = [128 * 1024, 2 ** 20, 4 * 2 ** 20, undefined];
 
 /**
  * Computes a template's generation: a 16-digit hexadecimal hash of its identity (UUID, vmgenid and creation time, or a
- * container's MAC addresses) and its disks and their sizes. Rebuilding the template changes the hash; migrating,
+ * container's first MAC address) and its disks and their sizes. Rebuilding the template changes the hash; migrating,
  * renaming and retagging do not.
  *
- * @param recorded - A stored generation. A template with firmware disks has several equivalent generations (see
+ * @param recorded - A stored generation. Some templates have several equivalent generations (see
  *   `listEquivalentGenerations`), and if `recorded` is one of them, it is returned. When you compare the result with a
  *   stored generation, always pass that generation here. For a copy, whose disks may have been moved, use
  *   `hasGeneration` instead.
@@ -34,27 +34,37 @@ export function fingerprintGeneration(
   recorded?: string | null,
 ): string {
   if (recorded && listEquivalentGenerations(kind, config)?.includes(recorded)) return recorded;
-  return hashContent(kind, config, firmwareSizes);
+  return hashContent(kind, config);
 }
 
 /**
- * Lists the generations that a template with firmware disks may be recorded under, the most likely first. Earlier
- * releases hashed the configured size of these disks. Returns undefined for other templates.
+ * Lists the generations that a template may be recorded under, the most likely first. Earlier releases hashed the
+ * configured size of firmware disks, and all MAC addresses that a container had at the time. Returns undefined for a
+ * template that has neither such disks nor several addresses.
  */
 export function listEquivalentGenerations(kind: GuestKind, config: HashedConfig): string[] | undefined {
+  const addresses = listMacAddresses(config.options);
+  if (addresses.length > 1)
+    return addresses.map((_, index) => hashContent(kind, config, { addressCount: index + 1 }));
   if (!config.disks.some(({ drive }) => drive in firmwareSizes)) return undefined;
   const variants = [{}, firmwareSizes, ...otherEfiSizes.map((efidisk0) => ({ ...firmwareSizes, efidisk0 }))];
-  return [...new Set(variants.map((sizes) => hashContent(kind, config, sizes)))];
+  return [...new Set(variants.map((sizes) => hashContent(kind, config, { sizes })))];
+}
+
+interface HashVariant {
+  sizes?: Record<string, number | undefined>;
+  addressCount?: number;
 }
 
 function hashContent(
   kind: GuestKind,
   config: HashedConfig,
-  sizes: Record<string, number | undefined>,
+  { sizes = firmwareSizes, addressCount = 1 }: HashVariant = {},
 ): string {
+  const [uuid, vmgenid, ctime, ...addresses] = listIdentityParts(config.options);
   const content = {
     kind,
-    identity: listIdentityParts(config.options),
+    identity: [uuid, vmgenid, ctime, ...addresses.slice(0, addressCount)],
     disks: config.disks
       .filter(isCopiedDisk)
       .map((disk) => describeDisk(disk.drive in sizes ? { ...disk, size: sizes[disk.drive] } : disk)),

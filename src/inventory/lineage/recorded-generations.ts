@@ -4,7 +4,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { Marker } from './marker.ts';
 
 /**
- * A template with EFI or TPM disks has several equivalent generations (see `listEquivalentGenerations`). This function
+ * Some templates have several equivalent generations (see `listEquivalentGenerations`). This function
  * gives each such template the generation under which it is already known, so that markers, build IDs, promotions and
  * revocations still refer to it. It looks for that generation first in the template's row, then in the markers and rows
  * of its copies, and finally in its own notes and tags.

@@ -107,3 +107,17 @@ test("a role without the hardware privileges makes new copies, until the grant i
   await lab.run();
   expect(findReplica(lab)).toMatchObject({ vmid: second?.vmid, config: { memory: '8192' } });
 });
+
+test("a container's replica gains and loses a second network device in place", async () => {
+  const lab = await openCurrent('one-template');
+  await lab.apply({ do: 'add-guest', guest: container });
+  await lab.run();
+  const vmid = findReplica(lab, 'lxc')?.vmid;
+  for (const net1 of ['name=eth1,bridge=vmbr0,hwaddr=BC:24:11:00:00:0A,type=veth', null]) {
+    await lab.set(container.vmid, { net1 });
+    await lab.run();
+    expect(await lab.resolve(container.name, 'pve2')).toBe(vmid);
+    expect(findReplica(lab, 'lxc')?.config['net1']?.includes('eth1') ?? false).toBe(net1 !== null);
+  }
+  expect(await listProblems(lab)).toEqual([]);
+});

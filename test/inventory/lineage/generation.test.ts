@@ -92,6 +92,18 @@ describe('fingerprintGeneration', () => {
     expect(fingerprint({ ...container, net0: 'name=eth0,hwaddr=AA:BB:CC:00:00:02' }, 'lxc')).not.toBe(first);
   });
 
+  it("is unaffected by a container's further network devices, also if a release has hashed them", () => {
+    const one = { rootfs: 'thin:base-200-disk-0', net0: 'name=eth0,hwaddr=AA' };
+    const two = { ...one, net1: 'name=eth1,hwaddr=BB' };
+    const three = { ...two, net2: 'name=eth2,hwaddr=CC' };
+    const hash = (options: Options, recorded?: string) =>
+      fingerprintGeneration('lxc', { options, disks: parseDisks(options) }, recorded);
+    expect([hash(two), hash(three)]).toEqual([hash(one), hash(one)]);
+    const recorded = 'cfa7ab802f483e48';
+    expect([hash(two, recorded), hash(three, recorded)]).toEqual([recorded, recorded]);
+    expect(hash({ ...two, net0: 'name=eth0,hwaddr=DD' }, recorded)).not.toBe(recorded);
+  });
+
   it('does not depend on the order of keys', async () => {
     await fc.assert(
       fc.property(fc.shuffledSubarray(Object.keys(base), { minLength: Object.keys(base).length }), (keys) => {
