@@ -14,7 +14,10 @@ export function actorContains(actor: string, text: string): boolean {
   return foldName(actor).includes(foldName(text));
 }
 
+/** Far above any actor. The time to normalize text can grow with the square of its length. */
+const maxComparedLength = 1000;
+
 /** The databases ignore the case of ASCII letters only, which is not enough for the names of people. */
 function foldName(name: string): string {
-  return name.normalize().toLowerCase();
+  return name.slice(0, maxComparedLength).normalize().toLowerCase();
 }

@@ -13,8 +13,8 @@ export default defineConfig({
     target: 'es2024',
     // These browsers support light-dark(). The fallback for older ones ignores the theme that the user selects.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
-    // The detector of text encodings is that large, but is loaded only when a roster is imported.
-    chunkSizeWarningLimit: 1200,
+    // The reader of workbooks is that large, but is loaded only when one is imported.
+    chunkSizeWarningLimit: 800,
     // The first load needs a single script, so there is nothing to preload.
     modulePreload: false,
     // Never inline assets, because the Content Security Policy blocks data: URLs.

@@ -1,5 +1,6 @@
 /** The words that rosters use: their headings, and the values that are not names. */
 import anyAscii from 'any-ascii';
+import { cutCell, maxCellLength } from './roster-file/contents.ts';
 
 /** What a heading says about its column. */
 export type Heading = keyof typeof headings;
@@ -34,6 +35,14 @@ const owner =
   /^(students?|pupils?|participants?|learners?|legal|(whatis)?your|dein|ihr)(?=.{3})|(ofstudent|desschulers|deleleve|delalumno)$/;
 const remark = /(required|optional|readonly)$/;
 
+/** Returns a cell with plain spaces and composed accents. A cell that is too long is only cut. */
+export function cleanCell(cell: string): string {
+  if (cell.length > maxCellLength) return cutCell(cell);
+  // Sorting a long run of accents is slow, and no language has one.
+  const composed = /\p{M}{30}/u.test(cell) ? cell : cell.normalize();
+  return composed.trim().replaceAll(/\p{Zs}+/gu, ' ');
+}
+
 /** Reduces a cell to lowercase ASCII letters and digits. */
 export function toKey(cell: string): string {
   return anyAscii(cell)
@@ -48,8 +57,8 @@ export function toHeadingKey(cell: string): string {
 
 /** Returns what a cell means as a heading. */
 export function readHeading(cell: string): Heading | undefined {
-  // Most cells of a grade book are empty or a short number.
-  if (cell.length < 3) return undefined;
+  // Most cells of a grade book are empty or a short number, and no known heading is long.
+  if (cell.length < 3 || cell.length > 100) return undefined;
   const key = toHeadingKey(cell);
   // The s of "Students" can also begin the next word, as in "Student Surname".
   const keys = [key, key.replace(owner, ''), key.replace(/^student/, '')];
@@ -60,6 +69,12 @@ export function readHeading(cell: string): Heading | undefined {
   return undefined;
 }
 
+/** Returns what a heading such as "Apellido 2" or "1st surname" means without its number. */
+export function readNumberedHeading(cell: string): Heading | undefined {
+  const unnumbered = cell.replace(/^\d{1,2}\S{0,3} |\d{1,2}\)?$| I{1,3}$/, '');
+  return unnumbered === cell ? undefined : readHeading(unnumbered);
+}
+
 /** Returns whether a heading says that it is about the student, who may be listed beside a parent or teacher. */
 export function isAboutStudent(heading: string): boolean {
   return owner.test(toHeadingKey(heading));
@@ -68,6 +83,16 @@ export function isAboutStudent(heading: string): boolean {
 /** Returns whether a cell is a Proxmox user or an email address. */
 export function isLogin(cell: string): boolean {
   return /^[^\s@,;|]+@[^\s,;|]+$/.test(cell);
+}
+
+/** Returns whether a login is an email address. Unlike most realms, its domain has a dot. */
+export function isAddress(login: string): boolean {
+  return /@[^@.]*\./.test(login);
+}
+
+/** Returns whether a cell is a login, or becomes one with the realm, as `aberg` and `S1024` do, but not `Berg`. */
+export function mayBeLogin(cell: string, realm: string | undefined): boolean {
+  return cell.includes('@') || (Boolean(realm?.trim()) && /^\p{Ll}|\d/u.test(cell) && !cell.includes(' '));
 }
 
 const month = String.raw`(jan|ene|f[eé][bv]|m[aä]r|mrz|a[pvb]r|ma[iy]|ju[iln]|aug|ao[uû]|ago|sep|o[ck]t|nov|d[eéi][cz])\p{L}{0,6}`;

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { startHub, type StartedHub } from '../server/start-hub.ts';
 
 let hub: StartedHub;
@@ -26,4 +26,13 @@ test.each([
 ])('auditEvents(%s) finds %j', async (filter, actors) => {
   const { data } = await hub.query(`{ auditEvents(${filter}) { nodes { actor } } }`);
   expect(data).toEqual({ auditEvents: { nodes: actors.map((actor) => ({ actor })) } });
+});
+
+test('a long search is cut before it is normalized', async () => {
+  const normalize = vi.spyOn(String.prototype, 'normalize');
+  onTestFinished(() => normalize.mockRestore());
+  const text = `a${'\u0301\u0316'.repeat(2000)}`;
+  const { data } = await hub.query(`{ auditEvents(actorContains: "${text}") { nodes { actor } } }`);
+  expect(data).toEqual({ auditEvents: { nodes: [] } });
+  expect(Math.max(...normalize.mock.contexts.map((other) => String(other).length))).toBe(1000);
 });

@@ -28,7 +28,7 @@ it.each(['--version', '--help'])('%s loads no command and no library but Command
 it('a class command without a roster loads no library for roster files', async () => {
   const modules = await listModules('class', 'create', '--help');
   expect(modules).toContainEqual(expect.stringContaining('/roster-file/read.ts'));
-  expect(modules.filter((url) => /node_modules\/(fflate|jschardet|read-excel-file)\//.test(url))).toEqual([]);
+  expect(modules.filter((url) => /node_modules\/(fflate|hucre)\//.test(url))).toEqual([]);
 });
 
 it('template list loads no server, mutations, HTTP client or PostgreSQL driver', async () => {

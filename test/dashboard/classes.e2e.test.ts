@@ -47,14 +47,14 @@ describe('a teacher', () => {
   test('sees which line of a rejected roster is invalid', async () => {
     await press(page, 'New class');
     await page.getByLabel('Name', { exact: true }).fill('Linux');
-    await page.getByLabel('Students', { exact: true }).fill('anna, ben, cleo');
+    await page.getByLabel('Students', { exact: true }).fill('anna, anna@pve, cleo');
     await press(page, 'Create class');
     await page.locator('.field-error').getByText('Line 1:').waitFor();
     expect(await dashboard.hub().store.prisma.class.count()).toBe(0);
   });
 
   test('deploys 25 VMs from a CSV roster', async () => {
-    const buffer = Buffer.from(['Name', ...names].join('\r\n'), 'latin1');
+    const buffer = Buffer.from(['Name', ...names].join('\r\n'));
     await page.locator('[type=file]').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
     await page.getByLabel('Create a teacher VM').uncheck();

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
-import { buildWorkbook, toRows, toWindows1251 } from '../domain/roster-file/files.ts';
+import { buildWorkbook, encode, toRows } from '../domain/roster-file/files.ts';
 import { buildClassWorld } from '../features/classes/support/class-world.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
@@ -30,20 +30,21 @@ const listScripts = () =>
   );
 
 test('loads the reader for a workbook only when one is imported', async () => {
-  expect((await listScripts()).filter((url) => /\/(workbook|text)-/.test(url))).toEqual([]);
-  // The library would inflate a sheet of this size in a worker, which the Content Security Policy forbids.
-  const rows = toRows([['Kurs 7a'], ['Vorname', 'Nachname'], ['Jörg', 'Weiß']]) + '<row/>'.repeat(100_000);
+  expect((await listScripts()).filter((url) => url.includes('/workbook-'))).toEqual([]);
+  const rows = toRows([['Kurs 7a'], ['Vorname', 'Nachname'], ['Jörg', 'Weiß'], ['Bo', 'Ek']], [4]);
   await importFile('7a.xlsx', buildWorkbook({ '7a': rows, Notes: toRows([['Read me']]) }));
   await preview().getByText('Jörg Weiß (no Proxmox user)').waitFor();
   await page.getByText('Only the sheet "7a" was read').waitFor();
+  await page.getByText('1 hidden row was skipped').waitFor();
   expect(await listScripts()).toContainEqual(expect.stringContaining('/workbook-'));
   expect(dashboard.violations).toEqual([]);
 });
 
-test('names a guessed encoding', async () => {
-  await importFile('7a.csv', toWindows1251('Фамилия;Имя\r\nОрлова;Вера'));
+test('asks for the encoding, which one click chooses', async () => {
+  await importFile('7a.csv', encode('Фамилия;Имя\r\nОрлова;Вера', 'windows-1251'));
+  await page.getByRole('button', { name: 'Орлова Cyrillic' }).click();
   await preview().getByText('Вера Орлова (no Proxmox user)').waitFor();
-  await page.getByText('read as Windows-1251').waitFor();
+  expect(await page.getByText('legacy code page').count()).toBe(0);
 });
 
 test('keeps the list if a file cannot be read', async () => {
@@ -58,6 +59,6 @@ test('asks for the name columns', async () => {
   await preview().getByLabel('Nimi', { exact: true }).check();
   await preview().getByText('Aino Virta (no Proxmox user)').waitFor();
   await page.getByText('would be created').waitFor();
-  await expect.poll(() => page.getByText(/Windows-1251|Cannot import/).count()).toBe(0);
+  await expect.poll(() => page.getByText('Cannot import').count()).toBe(0);
   expect(dashboard.violations).toEqual([]);
 });

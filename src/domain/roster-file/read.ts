@@ -1,5 +1,8 @@
 /** Turns a roster file into CSV text. The dashboard imports this folder, so it must not use Node APIs. */
 import { createTooLargeError, maxRosterLength, RosterFileError, type RosterFile } from './contents.ts';
+import { readText, startsWith } from './text.ts';
+
+export { EncodingError } from './contents.ts';
 
 export const maxRosterFileBytes = 10_000_000;
 
@@ -8,21 +11,21 @@ const zipSignature = [0x50, 0x4b, 0x03, 0x04];
 const compoundFileSignature = [0xd0, 0xcf, 0x11, 0xe0];
 
 /**
- * Reads an .xlsx workbook or a text file, whatever its name is. The libraries for both are large, so they are loaded
- * on demand.
+ * Reads an .xlsx workbook or a text file, whatever its name is. The library for workbooks is loaded on demand.
  *
- * @throws {RosterFileError} If the file is too large, damaged, encrypted or in another format.
+ * @param encoding - The encoding of a text file without a byte order mark. Defaults to UTF-8.
+ * @throws {RosterFileError} If the file is empty, too large, damaged, encrypted, or in another format or encoding.
  */
-export async function readRosterFile(file: Blob): Promise<RosterFile> {
+export async function readRosterFile(file: Blob, encoding?: string): Promise<RosterFile> {
   if (file.size > maxRosterFileBytes) throw createTooLargeError();
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const startsWith = (signature: readonly number[]) =>
-    signature.every((byte, index) => bytes[index] === byte);
-  if (startsWith(compoundFileSignature)) throw createCompoundFileError(bytes);
-  const roster = startsWith(zipSignature)
+  if (startsWith(bytes, compoundFileSignature)) throw createCompoundFileError(bytes);
+  const roster = startsWith(bytes, zipSignature)
     ? await (await import('./workbook.ts')).readWorkbook(bytes)
-    : (await import('./text.ts')).readText(bytes);
+    : { text: readText(bytes, encoding), warnings: [] };
   if (roster.text.length > maxRosterLength) throw createTooLargeError();
+  if (roster.text.trim() === '')
+    throw new RosterFileError('FILE_EMPTY', 'The file is empty, or everything in it is hidden.');
   return roster;
 }
 

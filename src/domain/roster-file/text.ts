@@ -1,67 +1,75 @@
-import { chardet } from 'jschardet';
-import { createTooLargeError, maxRosterLength, RosterFileError, type RosterFile } from './contents.ts';
+/** Decodes a text file. No encoding is guessed, because a few names do not tell the code pages apart. */
+import {
+  createTooLargeError,
+  EncodingError,
+  maxRosterLength,
+  RosterFileError,
+  type EncodingChoice,
+} from './contents.ts';
 
-const lineFeed = 0x0a;
-
-/** The detector's names of the Unicode encodings, with their labels for `TextDecoder`. */
-const unicodeLabels: Readonly<Record<string, string>> = {
-  ascii: 'utf-8',
-  'utf-8': 'utf-8',
-  'utf-8-sig': 'utf-8',
-  'utf-16': 'utf-16le',
-  'utf-16-le': 'utf-16le',
-  'utf-16-be': 'utf-16be',
+const byteOrderMarks = {
+  'utf-8': [0xef, 0xbb, 0xbf],
+  'utf-16le': [0xff, 0xfe],
+  'utf-16be': [0xfe, 0xff],
 };
 
+/** The code pages to offer, in which Excel on Windows saves CSV. */
+const codePages = [
+  { encoding: 'windows-1252', region: 'Western European' },
+  { encoding: 'windows-1250', region: 'Central European' },
+  { encoding: 'windows-1251', region: 'Cyrillic' },
+  { encoding: 'windows-1254', region: 'Turkish' },
+];
+
+export function startsWith(bytes: Uint8Array, signature: readonly number[]): boolean {
+  return signature.every((byte, index) => bytes[index] === byte);
+}
+
 /**
- * Lists the code pages that the detector may choose. A few names give its statistics too little to go on: it would
- * read "Zoé Roy" as "Zoй Roy". But a Cyrillic word has no ASCII letters, and a Western word always has some.
+ * @param encoding - A label of the WHATWG Encoding Standard. A byte order mark overrides it.
+ * @throws {EncodingError} If the file is text, but not valid in the encoding.
  */
-function listCodePages(bytes: Uint8Array): string[] {
-  const text = new TextDecoder('windows-1251').decode(bytes);
-  const hasCyrillicWord = /(?<![a-z])[а-я]{2}(?![a-z])/i.test(text);
-  const hasWesternWord = /[a-z][а-я]|[а-я][a-z]/i.test(text);
-  if (!hasCyrillicWord) return ['cp1252'];
-  return hasWesternWord ? ['cp1252', 'cp1251'] : ['cp1251'];
-}
-
-/** Decodes a text file, with a warning if its encoding is a guess: a code page, or UTF-16 without a byte order mark. */
-export function readText(bytes: Uint8Array): RosterFile {
-  // A UTF-16 code unit takes at most three bytes in any of the encodings.
+export function readText(bytes: Uint8Array, encoding = 'utf-8'): string {
+  // A UTF-16 code unit takes at most three bytes.
   if (bytes.length > 3 * maxRosterLength) throw createTooLargeError();
-  const codePages = listCodePages(bytes);
-  const { encoding } = chardet.detect(bytes, {
-    includeEncodings: [...Object.keys(unicodeLabels), ...codePages],
-    noMatchEncoding: codePages[0],
-    compatNames: false,
-    maxBytes: 3 * maxRosterLength,
-  });
-  const detected = encoding ?? 'utf-8';
-  // The detector reports both byte order marks as utf-16.
-  const label =
-    detected === 'utf-16' && bytes[0] === 0xfe ? 'utf-16be' : (unicodeLabels[detected] ?? detected);
-  const decoder = new TextDecoder(label, { fatal: true });
-  const isGuess = label !== 'utf-8' && encoding !== 'utf-16';
-  const name = decoder.encoding.toUpperCase().replace('WINDOWS', 'Windows');
-  const warning = `The file was read as ${name}. If names look wrong, save it as UTF-8 or .xlsx.`;
-  const text = decode(decoder, bytes);
-  // One stray NUL can make any text pass for UTF-16, which then has lost its line ends.
-  if (isGuess && bytes.includes(lineFeed) && !text.includes('\n')) throw createUnreadableError();
-  return { text, warnings: isGuess ? [warning] : [] };
-}
-
-function decode(decoder: InstanceType<typeof TextDecoder>, bytes: Uint8Array): string {
+  const [marked] = Object.entries(byteOrderMarks).find(([, mark]) => startsWith(bytes, mark)) ?? [];
+  const decoder = new TextDecoder(marked ?? encoding, { fatal: true });
+  let text: string;
   try {
-    return decoder.decode(bytes);
-  } catch (cause) {
-    throw createUnreadableError(cause);
+    text = decoder.decode(bytes);
+  } catch {
+    throw marked || bytes.includes(0) ? createUnreadableError() : new EncodingError(listChoices(bytes));
   }
+  if (text.includes('\0')) throw createUnreadableError();
+  return text;
 }
 
-function createUnreadableError(cause?: unknown): RosterFileError {
+/** Reads one cell in each code page: that in which they differ most, preferably a name below the headings. */
+function listChoices(bytes: Uint8Array): EncodingChoice[] {
+  // Each code page has one character for each byte, so a cell has the same position in all of them.
+  const texts = codePages.map(({ encoding }) => new TextDecoder(encoding).decode(bytes));
+  const [western = ''] = texts;
+  const firstLineEnd = western.search(/[\r\n]./);
+  const [best] = western
+    .matchAll(/[^\t\r\n,;|"]{1,40}/g)
+    .filter(([cell]) => /\P{ASCII}/u.test(cell))
+    .take(1000)
+    .map(({ 0: cell, index }) => {
+      const samples = texts.map((text) => text.slice(index, index + cell.length).trim());
+      const mayBeName = index > firstLineEnd && !/[\d@:]/.test(cell);
+      return { samples, score: new Set(samples).size + (mayBeName ? 1.5 : 0) };
+    })
+    .toArray()
+    .toSorted((a, b) => b.score - a.score);
+  return codePages.map((codePage, index) => ({
+    ...codePage,
+    sample: best?.samples[index]?.replaceAll(/\p{Cc}/gu, '\uFFFD') ?? '',
+  }));
+}
+
+function createUnreadableError(): RosterFileError {
   return new RosterFileError(
     'UNSUPPORTED_FORMAT',
     'The file is neither readable text nor an .xlsx workbook. Save it as .xlsx, or as CSV in UTF-8.',
-    { cause },
   );
 }

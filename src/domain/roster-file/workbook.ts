@@ -1,38 +1,46 @@
+/** Reads a workbook as Excel shows it: without what is hidden, and with the formats of its numbers. */
 import { stringify } from 'csv-stringify/browser/esm/sync';
-import { strFromU8, Unzip, UnzipInflate, zipSync } from 'fflate';
-import readXlsxFile, { type CellValue, type Row, type Sheet } from 'read-excel-file/universal';
+import { formatValue, readXlsx, type Cell, type Sheet } from 'hucre';
 import { readHeading, type Heading } from '../roster-words.ts';
-import { createTooLargeError, RosterFileError, type RosterFile } from './contents.ts';
+import { limitWorkbook } from './archive.ts';
+import {
+  createTooLargeError,
+  cutCell,
+  maxRosterLength,
+  RosterFileError,
+  type RosterFile,
+} from './contents.ts';
 
-/** The XML files in a workbook, by path. */
-type Parts = Record<string, Uint8Array>;
+/** A cell with a value. Rows and columns start at 0. */
+interface PlacedCell {
+  readonly row: number;
+  readonly column: number;
+  readonly cell: Cell;
+}
 
-const maxUnpackedBytes = 20_000_000;
-const maxParts = 2000;
-/** Includes the empty cells above and to the left of a value, for which the reader allocates memory too. */
-const maxCells = 4_000_000;
-/** Deflate expands data at most about 1000 times, so one chunk cannot exceed the limit by much. */
-const chunkBytes = 8192;
+interface ShownSheet {
+  readonly name: string;
+  readonly cells: readonly PlacedCell[];
+  /** The hidden rows and columns that have values. */
+  readonly hiddenRows: ReadonlySet<number>;
+  readonly hiddenColumns: ReadonlySet<number>;
+}
+
+const maxSheets = 150;
 
 /** Converts one sheet of an .xlsx workbook to tab-separated text, whose line numbers are the sheet's row numbers. */
 export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
   try {
-    const parts = await unpack(bytes);
-    const selected = findSelectedSheet(parts);
-    if (Object.values(parts).reduce((sum, part) => sum + countCells(strFromU8(part)), 0) > maxCells)
-      throw createTooLargeError();
-    // The reader has no limits, and would inflate large parts in a worker that the dashboard's CSP blocks.
-    const sheets = await readXlsxFile(new Blob([zipSync(parts, { level: 0 })]));
-    const filled = [...new Set([sheets[selected], ...sheets])].flatMap((other) =>
-      other?.data.some(hasValue) ? other : [],
-    );
-    const { sheet, data } = chooseSheet(filled);
-    const rows = data.slice(0, data.findLastIndex(hasValue) + 1).map((row) => row.map(formatCell));
-    const warning = `Only the sheet ${JSON.stringify(sheet)} was read. To use another one, select it and save the workbook.`;
-    return {
-      text: stringify(rows, { delimiter: '\t', quoted_match: /[,;|]/ }),
-      warnings: filled.length > 1 ? [warning] : [],
-    };
+    const sheets = (await readVisibleSheets(bytes)).map(show).filter(({ cells }) => cells.length > 0);
+    const sheet = chooseSheet(sheets);
+    if (!sheet) return { text: '', warnings: [] };
+    const choice = `Only the sheet ${JSON.stringify(cutCell(sheet.name))} was read. To use another one, select it and save the workbook.`;
+    const warnings = [
+      ...(sheets.length > 1 ? [choice] : []),
+      ...describeHidden(sheet.hiddenRows.size, 'row'),
+      ...describeHidden(sheet.hiddenColumns.size, 'column'),
+    ];
+    return { text: toText(sheet), warnings };
   } catch (cause) {
     if (cause instanceof RosterFileError) throw cause;
     throw new RosterFileError(
@@ -43,16 +51,58 @@ export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
   }
 }
 
+/** Returns the sheet that was selected when the workbook was saved first. */
+async function readVisibleSheets(bytes: Uint8Array): Promise<Sheet[]> {
+  const tabs: number[] = [];
+  const { sheets, activeSheet = 0 } = await readXlsx(await limitWorkbook(bytes), {
+    readStyles: true,
+    // A grid would also have to hold the empty cells above and to the left of a value.
+    sparse: true,
+    onWarning: ({ code, message }) => {
+      const isCellLost = code === 'unresolved-shared-string' || code === 'malformed-cell-ref';
+      if (isCellLost) throw new SyntaxError(message);
+    },
+    sheets: ({ index, hidden, veryHidden }) => {
+      if (hidden || veryHidden) return false;
+      if (tabs.push(index) > maxSheets) throw createTooLargeError();
+      return true;
+    },
+  });
+  const selected = sheets[tabs.indexOf(activeSheet)];
+  return [...new Set(selected ? [selected, ...sheets] : sheets)];
+}
+
+function show({ name, cells: all = new Map<string, Cell>(), rowDefs, columns }: Sheet): ShownSheet {
+  const cells: PlacedCell[] = [];
+  const hiddenRows = new Set<number>();
+  const hiddenColumns = new Set<number>();
+  for (const [position, cell] of all) {
+    if (isBlank(cell)) continue;
+    const [row = 0, column = 0] = position.split(',').map(Number);
+    const [rowFormat, columnFormat] = [rowDefs?.get(row), columns?.[column]];
+    if (rowFormat?.hidden || rowFormat?.height === 0) hiddenRows.add(row);
+    else if (columnFormat?.hidden || columnFormat?.width === 0) hiddenColumns.add(column);
+    else cells.push({ row, column, cell });
+  }
+  return { name, cells, hiddenRows, hiddenColumns };
+}
+
+/** An error such as #N/A counts as blank, because it is neither a name nor a login. */
+function isBlank({ value, type, formulaResultType }: Cell): boolean {
+  if (value === null || type === 'error' || formulaResultType === 'error') return true;
+  return typeof value === 'string' && cutCell(value).trim() === '';
+}
+
 /**
  * Returns the first sheet with a heading for names, because a workbook can also have notes or a cover sheet.
  *
  * @param sheets - The sheets that are not empty, the selected one first.
  */
-function chooseSheet(sheets: readonly Sheet[]): Sheet {
-  if (sheets.length <= 1) return sheets[0] ?? { sheet: '', data: [] };
+function chooseSheet(sheets: readonly ShownSheet[]): ShownSheet | undefined {
+  if (sheets.length <= 1) return sheets[0];
   const findWith = (...headings: readonly (Heading | undefined)[]) =>
-    sheets.find(({ data }) =>
-      data.flat().some((cell) => typeof cell === 'string' && headings.includes(readHeading(cell))),
+    sheets.find(({ cells }) =>
+      cells.some(({ cell: { value } }) => typeof value === 'string' && headings.includes(readHeading(value))),
     );
   const found = findWith('name', 'fullName', 'firstName', 'lastName') ?? findWith('person');
   if (found) return found;
@@ -62,59 +112,34 @@ function chooseSheet(sheets: readonly Sheet[]): Sheet {
   );
 }
 
-/** Counts the bytes while it unpacks them, because the sizes that an archive declares can be false. */
-async function unpack(bytes: Uint8Array): Promise<Parts> {
-  const chunks = new Map<string, Uint8Array<ArrayBuffer>[]>();
-  let size = 0;
-  const unzip = new Unzip((file) => {
-    if (!/\.(xml|rels)$/.test(file.name)) return;
-    const received: Uint8Array<ArrayBuffer>[] = [];
-    chunks.set(file.name, received);
-    file.ondata = (error, chunk) => {
-      if (error) throw error;
-      size += chunk.length;
-      if (size > maxUnpackedBytes || chunks.size > maxParts) throw createTooLargeError();
-      received.push(chunk);
-    };
-    file.start();
-  });
-  unzip.register(UnzipInflate);
-  for (let start = 0; start < bytes.length; start += chunkBytes)
-    unzip.push(bytes.subarray(start, start + chunkBytes), start + chunkBytes >= bytes.length);
-  const parts: Parts = {};
-  for (const [path, received] of chunks) parts[path] = new Uint8Array(await new Blob(received).arrayBuffer());
-  return parts;
-}
-
-/** Returns the index of the sheet that was selected when the workbook was saved. */
-function findSelectedSheet(parts: Parts): number {
-  const workbook = parts['xl/workbook.xml'];
-  if (workbook) return Number(/\sactiveTab="(\d+)"/.exec(strFromU8(workbook))?.[1] ?? 0);
-  const format = parts['content.xml']
-    ? 'an OpenDocument file, such as .ods'
-    : 'a ZIP archive or document, but not an .xlsx workbook';
-  throw new RosterFileError('UNSUPPORTED_FORMAT', `The file is ${format}. Save the list as .xlsx or CSV.`);
-}
-
-/** Returns the size of the grid that the reader would build for a sheet. A cell such as `<c r="C7"/>` is empty. */
-function countCells(xml: string): number {
-  const tags = xml.matchAll(/<(?:\w+:)?(?:row|c)\s(?:[^<>]*?\s)?r=["']([A-Z]*)(\d+)["']([^<>]*)/g);
-  const last = { row: 0, filledRow: 0, filledColumn: 0 };
-  for (const [, letters = '', row, rest = ''] of tags) {
-    last.row = Math.max(last.row, Number(row));
-    if (letters === '' || rest.endsWith('/')) continue;
-    const column = letters.split('').reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0);
-    last.filledRow = Math.max(last.filledRow, Number(row));
-    last.filledColumn = Math.max(last.filledColumn, column);
+/** A hidden row becomes an empty line, and a hidden column is left out. */
+function toText({ cells, hiddenColumns }: ShownSheet): string {
+  const lastColumn = cells.reduce((last, { column }) => Math.max(last, column), 0);
+  const columns = [...Array.from({ length: lastColumn + 1 }).keys()].filter(
+    (column) => !hiddenColumns.has(column),
+  );
+  const rows: (string[] | undefined)[] = [];
+  let length = 0;
+  for (const [row, rowCells] of Map.groupBy(cells, (cell) => cell.row)) {
+    const texts = new Map(rowCells.map(({ column, cell }) => [column, formatCell(cell)]));
+    rows[row] = columns.map((column) => texts.get(column) ?? '');
+    length += texts.values().reduce((sum, text) => sum + text.length, columns.length);
+    if (Math.max(length, row) > maxRosterLength) throw createTooLargeError();
   }
-  return last.row + last.filledRow * last.filledColumn;
+  return stringify(
+    Array.from(rows, (row) => row ?? []),
+    { delimiter: '\t', quoted_match: /[,;|]/ },
+  );
 }
 
-function hasValue(row: Row): boolean {
-  return row.some((cell) => cell !== null);
-}
-
-function formatCell(value: CellValue | null): string {
+/** A date is always written as 2027-02-03, so that it cannot pass for a name. */
+function formatCell({ value, style }: Cell): string {
   if (value instanceof Date) return value.toJSON()?.slice(0, 10) ?? '';
-  return String(value ?? '').replaceAll(/\s+/g, ' ');
+  const text = typeof value === 'number' ? formatValue(value, style?.numFmt ?? 'General') : String(value);
+  return cutCell(text).replaceAll(/\s/g, ' ');
+}
+
+function describeHidden(count: number, noun: string): string[] {
+  if (count === 0) return [];
+  return [count === 1 ? `1 hidden ${noun} was skipped.` : `${count} hidden ${noun}s were skipped.`];
 }

@@ -1,72 +1,100 @@
 /** Chooses the columns of a roster that hold names and Proxmox users. */
 import {
   isAboutStudent,
+  isAddress,
   isNumberOrDate,
+  mayBeLogin,
   readHeading,
   toHeadingKey,
   type Heading,
 } from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import type { RosterOptions } from './input.ts';
+import { findDoubt, type Question } from './roster-questions.ts';
+import type { RosterTable } from './roster-table.ts';
 
 type Rows = readonly (readonly string[])[];
 
 /** Indexes of columns. */
 export interface ChosenColumns {
-  /** The columns that are joined to a name. Empty if the user must choose them. */
+  /** The columns that are joined to a name. */
   readonly names: readonly number[];
+  /** Why the user must choose the columns of the names. */
+  readonly question: Question | undefined;
   /** -1 for none. */
   readonly user: number;
-  /** The other columns that look like logins. */
+  /** Whether an email address in that column is a Proxmox user. */
+  readonly takesAddresses: boolean;
+  /** The columns with values that look like logins, but are not used. */
   readonly logins: readonly number[];
 }
 
 /** In order of preference. */
 const userHeadings: readonly Heading[] = ['proxmoxUser', 'login', 'userId'];
 
-/**
- * @param columns - The headings, or placeholders if the roster has none.
- * @param rows - The cells below the headings.
- * @throws {RosterError} If a chosen column does not exist.
- */
-export function chooseColumns(
-  columns: readonly string[],
-  rows: Rows,
-  { nameColumns = [], userColumn, hasHeader }: RosterOptions,
-): ChosenColumns {
-  const headings = columns.map(readHeading);
-  const resolve = (column: string) => {
-    const index = /^\d+$/.test(column)
-      ? Number(column) - 1
-      : columns.findIndex((heading) => toHeadingKey(heading) === toHeadingKey(column));
-    if (index in columns) return index;
-    throw new RosterError([`The roster has no column "${column}". Its columns are: ${columns.join(', ')}.`]);
-  };
-  // A table can start to the right of the first column.
-  const first = Math.max(
-    0,
-    columns.findIndex((_, index) => listValues(rows, index).length > 0),
-  );
-  const detectNames = () => {
-    if (hasHeader && columns.length > 1) return findNameColumns(columns, rows);
-    return holdsNumbers(rows, first) ? [] : [first];
-  };
-  const names = nameColumns.length > 0 ? [...new Set(nameColumns)].map(resolve) : detectNames();
-  const detectUser = () => {
-    if (hasHeader)
-      return userHeadings.map((kind) => headings.indexOf(kind)).find((index) => index >= 0) ?? -1;
-    return names.length > 0 && !names.includes(first + 1) && first + 1 in columns ? first + 1 : -1;
-  };
-  const chooseUser = (column: string) => (/^(none)?$/.test(column) ? -1 : resolve(column));
-  const user = userColumn === undefined ? detectUser() : chooseUser(userColumn);
-  const looksLikeLogins = (index: number) =>
-    userHeadings.some((kind) => kind === headings[index]) ||
-    rows.some((cells) => cells[index]?.includes('@'));
+/** @throws {RosterError} If a chosen column does not exist. */
+export function chooseColumns(table: RosterTable, options: RosterOptions): ChosenColumns {
+  const { nameColumns = [], userColumn, realm } = options;
+  const { columns, headings } = table;
+  const rows = table.rows.map(({ cells }) => cells);
+  const kinds = columns.map(readHeading);
+  const resolve = (column: string) => findColumn(columns, column);
+  const chosenNames = [...new Set(nameColumns)].map(resolve);
+  const chosenUser =
+    userColumn === undefined ? undefined : /^(none)?$/.test(userColumn) ? -1 : resolve(userColumn);
+  const detected = headings
+    ? detectByHeadings(headings, rows)
+    : detectByPosition(columns, rows, { realm, chosenUser });
+  const names = chosenNames.length > 0 ? chosenNames : detected.names;
+  const takesAddresses = headings !== undefined || chosenUser !== undefined || Boolean(realm?.trim());
+  const isUnused = (login: string) => !takesAddresses && isAddress(login);
+  const hasUsers = headings !== undefined || !listValues(rows, detected.user).every(isUnused);
+  const isTaken = !headings && names.includes(detected.user);
+  const user = chosenUser ?? (hasUsers && !isTaken ? detected.user : -1);
+  const hasUnusedLogins = (index: number) =>
+    index === user
+      ? listValues(rows, index).some(isUnused)
+      : userHeadings.some((kind) => kind === kinds[index]) ||
+        rows.some((cells) => cells[index]?.includes('@'));
   return {
     names,
+    question: chosenNames.length > 0 || rows.length === 0 ? undefined : detected.question,
     user,
-    logins: [...columns.keys()].filter((index) => index !== user && looksLikeLogins(index)),
+    takesAddresses,
+    logins: [...columns.keys()].filter(hasUnusedLogins),
   };
+}
+
+function findColumn(columns: readonly string[], column: string): number {
+  const index = /^\d+$/.test(column)
+    ? Number(column) - 1
+    : columns.findIndex((heading) => toHeadingKey(heading) === toHeadingKey(column));
+  if (index in columns) return index;
+  throw new RosterError([`The roster has no column "${column}". Its columns are: ${columns.join(', ')}.`]);
+}
+
+type Detection = Pick<ChosenColumns, 'names' | 'question' | 'user'>;
+
+function detectByHeadings(headings: readonly string[], rows: Rows): Detection {
+  const kinds = headings.map(readHeading);
+  const user = userHeadings.map((kind) => kinds.indexOf(kind)).find((index) => index >= 0) ?? -1;
+  const onlyColumn = holdsNumbers(rows, 0) ? [] : [0];
+  const names = headings.length === 1 ? onlyColumn : findNameColumns(headings, rows);
+  const textColumns = [...headings.keys()].filter((index) => mostValues(rows, index, isText));
+  return { names, user, question: findDoubt(headings, { names, textColumns }) };
+}
+
+/** Without headings, the first column holds the names and the second the logins. Empty columns do not count. */
+function detectByPosition(
+  columns: readonly string[],
+  rows: Rows,
+  { realm, chosenUser }: { realm: string | undefined; chosenUser: number | undefined },
+): Detection {
+  const [first = 0, second = -1] = [...columns.keys()].filter((index) => listValues(rows, index).length > 0);
+  const isUser = second === chosenUser || !mostValues(rows, second, (cell) => !mayBeLogin(cell, realm));
+  const user = isUser ? second : -1;
+  if (holdsNumbers(rows, first)) return { names: [], user, question: { kind: 'numbers' } };
+  return { names: [first], user, question: isUser ? undefined : { kind: 'secondColumn' } };
 }
 
 /** Returns the columns whose headings mark them as names, the first name before the last. */
@@ -105,8 +133,16 @@ function listValues(rows: Rows, column: number): string[] {
   return rows.flatMap((cells) => cells[column] || []);
 }
 
-/** Returns whether most values in a column are numbers or dates. */
-function holdsNumbers(rows: Rows, column: number): boolean {
+function mostValues(rows: Rows, column: number, matches: (cell: string) => boolean): boolean {
   const values = listValues(rows, column);
-  return values.filter(isNumberOrDate).length > values.length / 2;
+  return values.filter(matches).length > values.length / 2;
+}
+
+function holdsNumbers(rows: Rows, column: number): boolean {
+  return mostValues(rows, column, isNumberOrDate);
+}
+
+/** Returns whether a cell could be a part of a name. A mark such as "x" or "B+" cannot. */
+function isText(cell: string): boolean {
+  return /\p{L}{2}|\p{Lo}/u.test(cell) && !/[\d@]/.test(cell);
 }

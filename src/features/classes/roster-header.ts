@@ -1,5 +1,13 @@
 /** Finds the heading row of a roster, below any number of title rows. */
-import { isLogin, isNumberOrDate, readHeading, toHeadingKey, toKey } from '../../domain/roster-words.ts';
+import {
+  isAddress,
+  isLogin,
+  isNumberOrDate,
+  readHeading,
+  readNumberedHeading,
+  toHeadingKey,
+  toKey,
+} from '../../domain/roster-words.ts';
 import type { RosterOptions } from './input.ts';
 
 type Row = readonly string[];
@@ -32,10 +40,13 @@ function scoreRows(rows: readonly Row[], { nameColumns = [], userColumn = 'none'
   const firstWide = rows.findIndex((cells) => countFilled(cells) > 1);
   return rows.map((cells, index) => {
     if (cells.some(isLogin)) return 0;
+    // "Name 1" is a heading beside "Name 2". Alone, it can be a placeholder for a student.
+    const numbered = cells.map(readNumberedHeading);
+    const areNumbered = numbered.filter(Boolean).length > 1;
     const weights = cells.flatMap((cell, column) => {
       if (cell === '' || roles.has(`${column} ${cell}`)) return [];
       if (chosen.has(toHeadingKey(cell))) return 4;
-      const heading = readHeading(cell);
+      const heading = readHeading(cell) ?? (areNumbered ? numbered[column] : undefined);
       if (heading === undefined) return [];
       return heading === 'person' || heading === 'email' || cell.endsWith(':') ? 1 : 2;
     });
@@ -86,7 +97,7 @@ function findUnknownHeadings(rows: readonly Row[], { hasHeader, realm }: RosterO
   for (let column = 0; column < width; column++) {
     // With a realm, a word above `ben@pve` in the second column is a login too.
     const isValue = (cell: string) =>
-      isNumberOrDate(cell) || (isLogin(cell) && (!realm || column !== 1 || /@.*\./.test(cell)));
+      isNumberOrDate(cell) || (isLogin(cell) && (!realm || column !== 1 || isAddress(cell)));
     const index = rows.findLastIndex((cells) => !isValue(cells[column] ?? ''));
     if (index === rows.length - 1 || !/^[^a-z\d]\D*$/.test(rows[index]?.[column] ?? '')) continue;
     if (index > lastNarrow && (firstLogin === -1 || index < firstLogin)) return index;

@@ -1,6 +1,6 @@
 /** Splits the text of a roster into title rows, headings and rows of cells. */
 import { CsvError, parse } from 'csv-parse/sync';
-import { isLogin, toKey } from '../../domain/roster-words.ts';
+import { cleanCell, isLogin, mayBeLogin, toKey } from '../../domain/roster-words.ts';
 import { RosterError } from './errors.ts';
 import { maxStudents, type RosterOptions } from './input.ts';
 import { findHeader, type Header } from './roster-header.ts';
@@ -30,7 +30,7 @@ interface Reading {
 }
 
 const maxColumns = 1000;
-/** Includes empty rows. The parser is slow on rows of different lengths. */
+/** Includes rows of empty cells, but not empty lines. The parser is slow on rows of different lengths. */
 const maxRows = 5 * maxStudents;
 export const tooManyStudents = `A class can have at most ${maxStudents} students. Split the roster.`;
 
@@ -39,10 +39,7 @@ const delimiters = ['\t', ';', ',', '|'];
 
 /** @throws {RosterError} If the text is not CSV, or is too large. */
 export function readTable(raw: string, options: RosterOptions): RosterTable {
-  const lines = raw
-    .replaceAll(/[\uFEFF\u200B]/g, '')
-    .replaceAll(/\r\n?/g, '\n')
-    .normalize();
+  const lines = raw.replaceAll(/[\uFEFF\u200B]/g, '').replaceAll(/\r\n?/g, '\n');
   // Some school systems export HTML under the name of a spreadsheet.
   if (/^\s*(<[!?a-z]|\{\\rtf|%PDF-)/i.test(lines))
     throw new RosterError(['The roster is an HTML, XML, RTF or PDF document. Save it as .xlsx or CSV.']);
@@ -59,10 +56,12 @@ export function readTable(raw: string, options: RosterOptions): RosterTable {
   const candidates = declared ? [] : delimiters.filter((delimiter) => text.includes(delimiter));
   const reading = chooseByHeadings(candidates.map(read)) ?? read(declared ?? findFirstDelimiter(list));
   if (reading.error) throw reading.error;
-  const titles = reading.header
-    ? reading.rows.slice(0, reading.header.index)
+  const { header } = reading;
+  const isTitle = options.hasHeader === true && isAboveLogins(reading, options);
+  const titles = header
+    ? reading.rows.slice(0, header.index + Number(isTitle))
     : reading.rows.filter(({ line }) => line <= lastTitle);
-  const headings = reading.header && reading.rows[reading.header.index]?.cells;
+  const headings = header && !isTitle ? reading.rows[header.index]?.cells : undefined;
   const body = reading.rows.slice(titles.length + (headings ? 1 : 0));
   const isOneColumn = headings ? headings.length === 1 : isListOfSortableNames(list, body, options);
   const joined = isOneColumn && reading.delimiter === ',' ? body.map(joinSortableName) : body;
@@ -84,6 +83,14 @@ function hasTitleAsHeader({ rows, header }: Reading, lastTitle: number): boolean
   const [row, next] = header ? rows.slice(header.index) : [];
   if (!row || row.line > lastTitle) return false;
   return header?.score === 0 || (row.cells.length === 1 && isLogin(next?.cells[1] ?? ''));
+}
+
+/** Returns whether the heading row is a single cell above names and logins, which makes it a title. */
+function isAboveLogins({ rows, header }: Reading, { realm }: RosterOptions): boolean {
+  const [row = [], next = []] = (header ? rows.slice(header.index) : []).map(({ cells }) =>
+    cells.filter(Boolean),
+  );
+  return row.length === 1 && next.length === 2 && mayBeLogin(next[1] ?? '', realm);
 }
 
 /** Takes the delimiter that gives the clearest headings, because a title or a name can contain another one. */
@@ -129,22 +136,25 @@ function parseRecords(text: string, delimiter: string): { records: RosterRow[]; 
   try {
     parse(text, {
       delimiter,
+      record_delimiter: '\n',
       relax_column_count: true,
       relax_quotes: true,
+      skip_empty_lines: true,
       // Trimming a tab would drop an empty column.
       trim: delimiter !== '\t',
       on_record: (cells, { lines: line }) => {
         if (records.length >= maxRows) throw new RosterError([tooManyStudents]);
         if (cells.length > maxColumns)
           throw new RosterError([`A roster can have at most ${maxColumns} columns.`]);
-        records.push({ line, cells: cells.map((cell) => cell.trim().replaceAll(/\p{Zs}+/gu, ' ')) });
+        records.push({ line, cells: cells.map(cleanCell) });
         return null;
       },
     });
     return { records };
   } catch (cause) {
     if (!(cause instanceof CsvError)) throw cause;
-    const line = (records.at(-1)?.line ?? 0) + 1;
+    const previous = records.at(-1)?.line ?? 0;
+    const line = text.split('\n').findIndex((other, index) => index >= previous && other.trim() !== '') + 1;
     return {
       records,
       error: new RosterError([`Line ${line}: A double quote is misplaced or not closed.`], cause),

@@ -1,5 +1,6 @@
 /** Finds the title lines of a roster that has no headings to mark where they end. */
 import {
+  cleanCell,
   isLogin,
   isNumberOrDate,
   isSummary,
@@ -43,17 +44,15 @@ function countLeadingTitles(lines: readonly Line[]): number {
   );
 }
 
-/** Counts the lines above the first empty one, if they end with a title, or are the one line without a login. */
+/** Counts the lines above the first empty one, if they end with a title. */
 function countLinesSetApart(lines: readonly Line[]): number {
   const count = lines.findIndex(({ number }, index) => number > (lines[index - 1]?.number ?? number) + 1);
   if (count === -1 || lines.slice(0, count).some(({ hasLogin }) => hasLogin)) return 0;
-  const below = lines.slice(count);
-  const isOnlyTitle = count === 1 && below.length > 1 && below.every(({ hasLogin }) => hasLogin);
-  return isOnlyTitle || lines[count - 1]?.isTitle ? count : 0;
+  return lines[count - 1]?.isTitle ? count : 0;
 }
 
 function describeLine(line: string, number: number, { realm }: RosterOptions): Line | undefined {
-  const cells = line.split(/[\t;,]/).flatMap((cell) => cell.replaceAll('"', '').trim() || []);
+  const cells = line.split(/[\t;,]/).flatMap((cell) => cleanCell(cell.replaceAll('"', '')) || []);
   const [text, second = ''] = cells;
   if (text === undefined) return undefined;
   // "Kurs, Anna" is a name.

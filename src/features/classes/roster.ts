@@ -1,6 +1,13 @@
 /** Reads and writes the list of a class's students as CSV. */
 import { stringify } from 'csv-stringify/sync';
-import { isNumberOrDate, isSummary, isTestStudent } from '../../domain/roster-words.ts';
+import { maxCellLength } from '../../domain/roster-file/contents.ts';
+import {
+  isAddress,
+  isNumberOrDate,
+  isSummary,
+  isTestStudent,
+  readHeading,
+} from '../../domain/roster-words.ts';
 import { csvOptions } from '../../lib/csv.ts';
 import { RosterError } from './errors.ts';
 import {
@@ -13,6 +20,7 @@ import {
 import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
 import { chooseColumns, type ChosenColumns } from './roster-columns.ts';
+import { describeQuestion, quote, type Question } from './roster-questions.ts';
 import { readTable, tooManyStudents, type RosterTable } from './roster-table.ts';
 
 export type RosterEntry = Pick<MachineRow, 'assignedTo' | 'proxmoxUser'>;
@@ -29,7 +37,7 @@ export interface Roster {
   hasHeader: boolean;
   /** The heading or a placeholder for each column. */
   columns: string[];
-  /** Empty if no column is clearly that of the names. `issues` then asks for it. */
+  /** Empty if the names are in doubt. `issues` then asks for their columns. */
   nameColumns: number[];
   userColumn: number | null;
   students: { assignedTo: string; proxmoxUser: string | null }[];
@@ -41,6 +49,7 @@ export interface Roster {
 
 /** The cells of a row that are used. */
 interface RowValues {
+  readonly nameCells: readonly string[];
   readonly assignedTo: string;
   readonly login: string;
   /** The joined cells of the ignored columns that look like logins. */
@@ -77,25 +86,34 @@ function interpret(text: string, { users, ...options }: RosterOptions & RosterRu
   const table = readTable(text, options);
   const { columns, rows } = table;
   const hasHeader = table.headings !== undefined;
-  const chosen = chooseColumns(
-    columns,
-    rows.map(({ cells }) => cells),
-    { ...options, hasHeader },
-  );
+  const chosen = chooseColumns(table, options);
   const layout = {
     hasHeader,
     columns,
     nameColumns: chosen.names.map((column) => column + 1),
     userColumn: chosen.user === -1 ? null : chosen.user + 1,
   };
-  if (chosen.names.length === 0 && rows.length > 0)
-    return { ...layout, students: [], warnings: [], issues: [askForNameColumns(table)] };
+  const ask = (question: Question) => {
+    return {
+      ...layout,
+      nameColumns: [],
+      students: [],
+      warnings: [],
+      issues: [describeQuestion(question, table)],
+    };
+  };
+  if (chosen.question) return ask(chosen.question);
   const { entries, warnings, issues } = readStudents(table, chosen, options);
+  const isDeclared = hasHeader || options.hasHeader !== undefined;
+  const withoutLogin = entries.filter(({ proxmoxUser, otherLogins }) => !proxmoxUser && !otherLogins);
+  const isOddOneOut = entries.length > 1 && withoutLogin.length === 1 && withoutLogin[0] === entries[0];
+  if (!isDeclared && !options.nameColumns?.length && entries[0] && isOddOneOut)
+    return ask({ kind: 'firstRow', subject: entries[0].assignedTo });
   // A heading has lines below it, and contains no login.
   const mayBeHeading = rows.length > 1 && !rows[0]?.cells.join('').includes('@');
-  if (!hasHeader && options.hasHeader === undefined && entries[0] && mayBeHeading)
+  if (!isDeclared && entries[0] && mayBeHeading)
     warnings.push(
-      `${JSON.stringify(entries[0].assignedTo)} at the top of the list was read as a student. If it is a title, delete it. If it is a heading, specify that the list has a heading row.`,
+      `${quote(entries[0].assignedTo)} at the top of the list was read as a student. If it is a title, delete it. If it is a heading, specify that the list has a heading row.`,
     );
   if (entries.some(({ proxmoxUser }) => proxmoxUser?.includes('@') === false))
     warnings.push('Some logins have no realm. Specify a realm to append, or choose another user column.');
@@ -116,41 +134,31 @@ function interpret(text: string, { users, ...options }: RosterOptions & RosterRu
   };
 }
 
-function askForNameColumns({ headings, columns, rows }: RosterTable): string {
-  const cause = headings
-    ? 'No heading marks a column of names'
-    : 'The first column holds numbers or dates, not names';
-  const choices = columns.map((column, index) => {
-    const example = rows.find(({ cells }) => cells[index])?.cells[index];
-    const label = headings?.[index] ? `${index + 1} ${JSON.stringify(column)}` : column;
-    return example ? `${label} (${JSON.stringify(example.slice(0, 30))})` : label;
-  });
-  return `${cause}. Choose the name columns from: ${choices.join(', ')}.`;
-}
-
 /** Returns the students, a warning for each skipped line, and an issue for each invalid one. */
 function readStudents(
   { titles, headings, columns, rows }: RosterTable,
-  { names, user, logins }: ChosenColumns,
+  { names, user, takesAddresses, logins }: ChosenColumns,
   { existing = [], ...options }: RosterOptions & RosterRules,
 ) {
   const areNamesChosen = Boolean(options.nameColumns?.length);
   // Without headings or chosen columns, a cell after the login is probably a second student or part of a name.
-  const maxCells = headings || areNamesChosen || options.userColumn ? columns.length : (names[0] ?? 0) + 2;
+  const lastUsed = Math.max(...names, user === -1 ? (logins[0] ?? -1) : user);
+  const maxCells = headings || areNamesChosen || options.userColumn ? columns.length : lastUsed + 1;
   const describeSkip = (line: number, text: string | undefined, reason: string) =>
-    `Line ${line} was skipped: ${JSON.stringify(text)} ${reason}.`;
+    `Line ${line} was skipped: ${quote(text ?? '')} ${reason}.`;
   const warnings = titles.map(({ line, cells }) =>
     describeSkip(line, cells.find(Boolean), headings ? 'is above the headings' : 'looks like a title'),
   );
   const issues: string[] = [];
   const entries: (Roster['students'][number] & { otherLogins: string; key: string })[] = [];
   for (const { line, cells } of rows) {
-    const assignedTo = names.flatMap((column) => cells[column] || []).join(' ');
-    const login = cells[user] ?? '';
+    const nameCells = names.flatMap((column) => cells[column] || []);
+    const assignedTo = nameCells.join(' ');
+    const login = takesAddresses || !isAddress(cells[user] ?? '') ? (cells[user] ?? '') : '';
     const otherLogins = logins.map((column) => cells[column] ?? '').join('');
     // Numbers are accepted in a chosen column, because some courses know their students only by ID.
     const isNumber = !areNamesChosen && isNumberOrDate(assignedTo);
-    const reason = findSkipReason({ assignedTo, login, otherLogins, isNumber }, cells, headings);
+    const reason = findSkipReason({ nameCells, assignedTo, login, otherLogins, isNumber }, cells, headings);
     if (reason) {
       warnings.push(describeSkip(line, assignedTo || cells.find(Boolean), reason));
       continue;
@@ -168,6 +176,8 @@ function readStudents(
     if (cells.slice(maxCells).some(Boolean))
       issue =
         'The roster line has too many columns. Choose the columns to use, or put a name that contains a comma in double quotes.';
+    if ([...nameCells, login].some((cell) => cell.length > maxCellLength))
+      issue = `A name or login has more than ${maxCellLength} characters.`;
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);
   }
@@ -176,12 +186,14 @@ function readStudents(
 
 /** Returns why a row is not a student. A row with a Proxmox user is never skipped. */
 function findSkipReason(
-  { assignedTo, login, otherLogins, isNumber }: RowValues,
+  { nameCells, assignedTo, login, otherLogins, isNumber }: RowValues,
   cells: readonly string[],
   headings: RosterTable['headings'],
 ): string | undefined {
   if (login.includes('@')) return undefined;
   if (headings?.every((cell, index) => cell === cells[index])) return 'repeats the headings';
+  // A merged heading can have a second row, such as "First" and "Last" below "Name".
+  if (headings && nameCells.length > 1 && nameCells.every(readHeading)) return 'is a row of headings';
   if (headings && assignedTo === '' && login === '') return 'has no name';
   if (headings && isTestStudent(assignedTo)) return 'is not a student';
   // The row of a total can have a count in the column of the logins.
@@ -202,7 +214,7 @@ function describeUnknownUsers(entries: readonly RosterEntry[], users: RosterRule
     .flatMap(({ proxmoxUser }) => proxmoxUserSchema.safeParse(proxmoxUser).data ?? [])
     .filter((user) => users?.has(user) === false);
   if (unknown.length === 0) return [];
-  const hasAddresses = unknown.some((user) => /@[^@.]*\./.test(user));
+  const hasAddresses = unknown.some(isAddress);
   const listed = unknown.slice(0, hasAddresses ? 3 : 30);
   const more = unknown.length > listed.length ? ` and ${unknown.length - listed.length} more` : '';
   const remedy = hasAddresses

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { buildWorkbook, toRows, toWindows1251 } from '../../domain/roster-file/files.ts';
+import { buildWorkbook, encode, toRows } from '../../domain/roster-file/files.ts';
 import { openCliSession } from '../session.ts';
 import { runHubInProcess } from '../support.ts';
 import { runOnTerminal } from '../terminal.ts';
@@ -149,14 +149,14 @@ describe('template-hub class with a roster', () => {
     writeFileSync(join(session.folder, 'students.csv'), contents);
 
   it('reports each invalid line', async () => {
-    writeRoster('anna, ben, cleo\nDora\nEmil,emil\n');
+    writeRoster('Name,Login\nanna, ben, cleo\nDora\nEmil,emil\n');
     expect(await hub(...create)).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(/^Line 1: .*\nLine 3: .*\n$/),
+      stderr: expect.stringMatching(/^Line 2: .*\nLine 4: .*\n$/),
     });
   });
 
-  it('asks for the name columns of a workbook, and names a guessed encoding', async () => {
+  it('asks for the name columns of a workbook', async () => {
     writeRoster(
       buildWorkbook({
         Go: toRows([
@@ -167,8 +167,19 @@ describe('template-hub class with a roster', () => {
     );
     expect(await hub(...create)).toMatchObject({ code: 1, stderr: expect.stringMatching(/"Nro"[^]*"Nimi"/) });
     expect((await hub(...create, '--dry-run', '--name-columns', 'Nimi')).stdout).toContain('student Go-Aino');
-    writeRoster(toWindows1251('Имя\nВера'));
-    expect((await hub(...create, '--dry-run')).stdout).toMatch(/Windows-1251[^]*student Go-Vera/);
+  });
+
+  it('asks for the encoding of a file in a legacy code page', async () => {
+    writeRoster(encode('Name\nMichał Zając', 'windows-1250'));
+    expect(await hub(...create)).toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(
+        /--encoding windows-1252 +Micha³ Zaj¹c\n +--encoding windows-1250 +Michał Zając/,
+      ),
+    });
+    const { stdout } = await hub(...create, '--dry-run', '--encoding', 'windows-1250');
+    expect(stdout).toContain('student Go-Michal-Zajac');
+    expect(await hub(...create, '--encoding', 'polish')).toMatchObject({ code: 2 });
   });
 
   it('previews a class without creating it', async () => {

@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { RosterOptions } from '../../../src/features/classes/input.ts';
 import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
 
 const read = (text: string, options?: RosterOptions) =>
   parseRoster(text, options).map((entry) => Object.values(entry).filter(Boolean).join('|'));
 const mia = 'Mia Roth|mia@pve';
+const marks = '\u0301\u0316'.repeat(10_000);
 const table = 'Name;Login\nMia Roth;mia@pve';
 
 test.each<[string, string, string[], RosterOptions?]>([
@@ -71,7 +72,6 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['a title with another separator and no headings', 'Kurs 7a, Herbst\nMia Roth;mia@pve', [mia]],
   ['a title above "Last, First"', 'Klasse 7a;Herbst\nRoth, Mia\nEk, Bo', ['Roth, Mia', 'Ek, Bo']],
   ['titles that an empty line ends', 'Hill School\nSpring 2027\n\nMia Roth\nBo', ['Mia Roth', 'Bo']],
-  ['any title apart from logins', 'Networks\n\nMia Roth,mia@pve\nBo,bo@pve', [mia, 'Bo|bo@pve']],
   ['a title above chosen columns', 'Kurs 7a\n1;Mia Roth\n2;Bo', ['Mia Roth', 'Bo'], { nameColumns: ['2'] }],
   ['a title above an empty line among students', 'Kurs 7a\nAl\n\nBo\nCy', ['Al', 'Bo', 'Cy']],
   ['a title as wide as the list', 'Kurs 7a, Herbst\nMia Roth,mia@pve', [mia]],
@@ -85,7 +85,24 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['statistics', 'Name,Quiz\nMax,3\nMin,1\nMaximum,3\nMedian,2\nMean,2', ['Max', 'Min']],
   ['a date with its weekday', 'Name\nWednesday 3 February 2027\nAl\nBo', ['Al', 'Bo']],
   ['a title and a footer', 'Kurs 7a\nBo\nExported: 3 Feb 2027', ['Bo']],
-  ['a first student without a login', 'Al\nMia Roth,mia@pve\nBo,bo@pve', ['Al', mia, 'Bo|bo@pve']],
+  ['a declared first student without a login', 'Al\nMia Roth,mia@pve', ['Al', mia], { hasHeader: false }],
+  ['a declared title above logins', 'Networks\nMia Roth,mia@pve', [mia], { hasHeader: true }],
+  ['a declared title in a table', 'Networks\t\nMia Roth\tmia', [mia], { hasHeader: true, realm: 'pve' }],
+  ['several students without a login', 'Al\nMia Roth,mia@pve\nBo', ['Al', mia, 'Bo']],
+  ['addresses and no headings', 'Mia Roth\tmia@example.edu\nBo\tbo@example.edu', ['Mia Roth', 'Bo']],
+  ['an address among users', 'Mia Roth,mia@pve\nBo,bo@example.edu', [mia, 'Bo']],
+  ['chosen addresses', 'Bo,bo@ad.example', ['Bo|bo@ad.example'], { userColumn: '2' }],
+  ['addresses and a realm', 'Bo,bo@example.edu', ['Bo|bo@example.edu@sso'], { realm: 'sso' }],
+  ['a realm with a dot under a heading', 'Name,Proxmox user\nBo,bo@ad.example', ['Bo|bo@ad.example']],
+  ['numbers as logins', 'Mia Roth;0731', ['Mia Roth|0731@pve'], { realm: 'pve' }],
+  ['an empty column before the logins', 'Mia Roth;;mia@pve', [mia]],
+  ['a first name beside marks and numbers', 'Nombre;Grupo;Nota\nMia Roth;B;7', ['Mia Roth']],
+  ['a first name beside logins', 'First name;Login\nMia Roth;mia@pve', [mia]],
+  ['a numbered assignment', 'Student,Name 1,Name 2\nMia Roth,7,9', ['Mia Roth']],
+  ['placeholders as names', 'Student 1\nStudent 2', ['Student 1', 'Student 2']],
+  ['two rows of headings', 'Name,,Login\nFirst,Last,\nMia,Roth,mia@pve', [mia], { nameColumns: ['1', '2'] }],
+  ['a long cell that is not used', `Name,Essay\nMia Roth,a${marks}`, ['Mia Roth']],
+  ['a long title', `a${marks}\n${table}`, [mia]],
   ['numbered names', 'Desk 101\nDesk 102\nSpare', ['Desk 101', 'Desk 102', 'Spare']],
   ['names with classes', 'Al 7a\nBo\nCy 7b', ['Al 7a', 'Bo', 'Cy 7b']],
   ['surnames that are title words', 'Kurs, Al\nList, Bo\nEk, Cy', ['Kurs, Al', 'List, Bo', 'Ek, Cy']],
@@ -101,7 +118,7 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['thousands of empty rows at its end', table + '\n;'.repeat(20_000), [mia]],
   ['names that are also headings', 'Al\nFio\nLast\nBo', ['Al', 'Fio', 'Last', 'Bo']],
   ['a column of roles', 'Name,Role\nMia Roth,Student\nBo,Student', ['Mia Roth', 'Bo']],
-  ['roles without headings', 'Mia Roth,Student\nBo,Student', ['Mia Roth', 'Bo'], { userColumn: 'none' }],
+  ['roles without headings', 'Mia Roth,Student\nBo,Student', ['Mia Roth', 'Bo'], { nameColumns: ['1'] }],
   [
     'the login "student"',
     'Mia Roth,mia\nBo,student\nAl,al',
@@ -149,12 +166,87 @@ test.each<[string, string, string[], RosterOptions?]>([
   expect(parseRoster(text, { ...options, nameColumns: ['2'] })).toMatchObject([{ assignedTo: 'Mia Roth' }]);
 });
 
+const second = /^The second column holds neither/;
+const firstRow = /^Only the first row, "Networks", has no login/;
+
+test.each<[string, string, RegExp, string, string[], RosterOptions?]>([
+  ['pasted first and last names', 'Mia\tRoth\nBo\tEk', second, '1,2', ['Mia Roth', 'Bo Ek']],
+  ['such names and a realm', 'Mia\tRoth', second, '1,2', ['Mia Roth'], { realm: 'pve' }],
+  ['such names and no users', 'Mia\tRoth', second, '1,2', ['Mia Roth'], { userColumn: 'none' }],
+  ['such names and chosen users', 'Mia,Roth,mia@pve', second, '1,2', [mia], { userColumn: '3' }],
+  ['a class beside the names', 'Mia Roth;7a', second, '1', ['Mia Roth']],
+  ['Czech headings', 'Jméno;Příjmení\nVěra;Malá', second, 'Jméno,Příjmení', ['Věra Malá']],
+  ['Turkish headings', 'Ad;Soyad\nIşıl;Doğan', second, 'Ad,Soyad', ['Işıl Doğan']],
+  [
+    'numbered surnames',
+    'Apellido 1;Apellido 2;Nombre\nRuiz;Gil;Eva',
+    /"Apellido 1" is .*numbered/,
+    '3,1,2',
+    ['Eva Ruiz Gil'],
+  ],
+  [
+    'one numbered surname',
+    'Nombre;Apellido;2º apellido\nEva;Ruiz;Gil',
+    /numbered/,
+    '1,2,3',
+    ['Eva Ruiz Gil'],
+  ],
+  [
+    'a second surname',
+    'Nombre;Apellido;Segundo apellido\nEva;Ruiz;Gil',
+    /repeated/,
+    '1,2,3',
+    ['Eva Ruiz Gil'],
+  ],
+  ['only numbered headings', 'Name1,Name2\nMia,Roth', /numbered/, '1,2', ['Mia Roth']],
+  ['a repeated heading', 'Name,Name\nMia,Roth', /"Name" is repeated/, '1,2', ['Mia Roth']],
+  ['a merged heading', 'Name,,Login\nMia,Roth,mia@pve', /"Name" spans/, '1,2', [mia]],
+  ['a merged surname', 'Apellidos;;Nombre\nRuiz;Gil;Eva', /"Apellidos" spans/, '3,1,2', ['Eva Ruiz Gil']],
+  ['only a first name', 'Nome;Apelido\nRui;Sá', /"Nome" may hold only a part/, '1,2', ['Rui Sá']],
+  ['only a last name', 'Apellidos;Nombres\nRuiz;Eva', /"Apellidos" may hold only/, '2,1', ['Eva Ruiz']],
+  ['a title above logins', 'Networks\nMia Roth,mia@pve', firstRow, '1', ['Networks', mia]],
+  ['a title apart from logins', 'Networks\n\nMia Roth,mia@pve\nTotal', firstRow, '1', ['Networks', mia]],
+  ['a title above addresses', 'Networks\nBo,bo@example.edu', firstRow, '1', ['Networks', 'Bo']],
+  [
+    'a title above logins without a realm',
+    'Networks\nMia Roth,mia',
+    firstRow,
+    '1',
+    ['Networks', mia],
+    { realm: 'pve' },
+  ],
+])('the names are in doubt with %s', (...[, text, cause, answer, students, options]) => {
+  expect(previewRoster(text, options)).toMatchObject({
+    nameColumns: [],
+    students: [],
+    issues: [expect.stringMatching(cause)],
+  });
+  expect(read(text, { ...options, nameColumns: answer.split(',') })).toEqual(students);
+});
+
+test('addresses without headings are no users, and the preview says how to use them', () => {
+  expect(previewRoster('Mia Roth\tmia@example.edu')).toMatchObject({
+    userColumn: null,
+    warnings: [expect.stringMatching(/no Proxmox user.*"Column 2"/)],
+  });
+});
+
+test('no text is normalized before it is cut', () => {
+  const normalize = vi.spyOn(String.prototype, 'normalize');
+  onTestFinished(() => normalize.mockRestore());
+  previewRoster(`a${marks}\nBo,${marks}`);
+  expect(Math.max(...normalize.mock.contexts.map((text) => String(text).length))).toBeLessThanOrEqual(500);
+});
+
 test.each([
   ['a number as the name of a user', `${table}\nBo;bo@pve\n31;al@pve`, /^Line 4: .*number or date/],
   ['headings that were sorted among the students', `Al;al@pve\n${table}`, /^Line 2: /],
   ['several names under one heading', 'Name\nMia, Bo, Al', /^Line 2: .*too many columns/],
   ['a second column without a heading', 'Name\nMia Roth, 7a', /^Line 2: .*too many columns/],
-  ['a login without a realm', 'Mia Roth, mia', /^Line 1: .*not a Proxmox user/],
+  ['a login without a realm', 'Mia Roth, mia', /neither Proxmox users.*specify a realm/],
+  ['one login without a realm', 'Bo, bo@pve\nMia Roth, mia', /^Line 2: .*not a Proxmox user/],
+  ['a long name', `Name\na${marks}`, /^Line 2: .*more than 500 characters\.$/],
+  ['a long login', `Name,Login\nBo,bo@pve${marks}`, /^Line 2: .*more than 500 characters\.$/],
   ['an open quote below "Name, Vorname"', 'Name, Vorname;Kurs\nEk, Bo;7a\nRoth, Mia;"7a', /^Line 3: .*quote/],
   ['a web page', '<html>\n<table><tr><td>Mia Roth', /HTML/],
   ['rich text', '{\\rtf1\\ansi\nMia Roth}', /RTF/],

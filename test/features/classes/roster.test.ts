@@ -6,8 +6,7 @@ import { chooseAddress } from '../../../src/features/classes/live-status.ts';
 import { formatStudentName } from '../../../src/features/classes/plan/names.ts';
 import { parseRoster, previewRoster } from '../../../src/features/classes/roster.ts';
 
-const decodeText = (bytes: Uint8Array) => readText(bytes).text;
-const file = (name: string) => decodeText(readFileSync(new URL(`rosters/${name}`, import.meta.url)));
+const file = (name: string) => readText(readFileSync(new URL(`rosters/${name}`, import.meta.url)));
 const one = 'Student One|s01@school';
 const two = 'Student Two|s02@school';
 const skipped = (line: number) => `^Line ${line} `;
@@ -95,7 +94,7 @@ const exports: [string, string, string[], string[]?, RosterOptions?][] = [
   ['joined files', '\uFEFFName\tLogin\nStudent One\ts01@school\n\uFEFF"Name"\tLogin', [one], [skipped(3)]],
   [
     'UTF-16 with a sep line',
-    decodeText(Buffer.from('\uFEFFsep=;\r\nName;Login\r\nStudent One;s01@school', 'utf16le')),
+    readText(Buffer.from('\uFEFFsep=;\r\nName;Login\r\nStudent One;s01@school', 'utf16le')),
     [one],
   ],
   [
@@ -190,7 +189,7 @@ test.each([
 });
 
 test.each([
-  ['several names on one line', 'anna, ben, cleo', [1]],
+  ['several names on one line', 'anna, anna@pve, cleo', [1]],
   ['a user without a realm and a missing name', 'Anna,anna\n\n,ben@pve', [1, 3]],
   ['duplicates', 'Anna,a@pve\nBen,a@pve\nanna', [2, 3]],
   ['a student who is listed twice', 'Name,Email\nA,a@x.org\nA,a@x.org', [3]],

@@ -1,6 +1,6 @@
 /** The roster options of `template-hub class create` and `template-hub class add-students`. */
-import type { Command } from 'commander';
-import type { RosterFile } from '../../../domain/roster-file/contents.ts';
+import { InvalidArgumentError, type Command } from 'commander';
+import { EncodingError, type RosterFile } from '../../../domain/roster-file/contents.ts';
 import { maxRosterFileBytes, readRosterFile } from '../../../domain/roster-file/read.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { ApiClient } from '../../api/client.ts';
@@ -14,6 +14,7 @@ import { writeBlocks } from '../../output/writer.ts';
 
 export interface RosterFlags extends ApiOptions {
   readonly roster?: string;
+  readonly encoding?: string;
   readonly nameColumns?: string[];
   readonly userColumn?: string;
   readonly realm?: string;
@@ -27,6 +28,11 @@ export function addRosterOptions(command: Command): Command {
       '--roster <file>',
       'CSV or .xlsx file with a name and optionally a Proxmox user per row; - for stdin',
     )
+    .option(
+      '--encoding <name>',
+      'encoding of a CSV roster, such as windows-1252 (default: UTF-8)',
+      parseEncoding,
+    )
     .option('--name-columns <list>', 'roster columns to join to a name, by heading or number', (list) =>
       list.split(',').map((column) => column.trim()),
     )
@@ -35,6 +41,14 @@ export function addRosterOptions(command: Command): Command {
     .option('--drop-domain', 'shorten email addresses to the part before the @')
     .option('--header', 'the roster has a heading row (default: detected)')
     .option('--no-header', 'the roster has no heading row');
+}
+
+function parseEncoding(label: string): string {
+  try {
+    return new TextDecoder(label).encoding;
+  } catch {
+    throw new InvalidArgumentError('Use a name such as windows-1252, iso-8859-2 or macintosh.');
+  }
 }
 
 const previewDocument = graphql(`
@@ -54,13 +68,13 @@ export async function withRoster<Payload>(
   { api, flags, context }: { api: ApiClient; flags: RosterFlags; context: CliContext },
   send: (input: Partial<VariablesOf<typeof previewDocument>>) => Promise<Payload>,
 ): Promise<Payload> {
-  const { roster: file, nameColumns, userColumn, realm, dropDomain, header: hasHeader } = flags;
+  const { roster: file, encoding, nameColumns, userColumn, realm, dropDomain, header: hasHeader } = flags;
   const rosterOptions = { nameColumns, userColumn, realm, dropDomain, hasHeader };
   if (file === undefined) {
-    if (Object.values(rosterOptions).every((value) => value === undefined)) return send({});
-    throw new UsageError('The column, header, realm and domain options require --roster.');
+    if ([encoding, ...Object.values(rosterOptions)].every((value) => value === undefined)) return send({});
+    throw new UsageError('The encoding, column, header, realm and domain options require --roster.');
   }
-  const contents = await loadRoster(file, context);
+  const contents = await loadRoster(file, encoding, context);
   const input = { roster: contents.text, rosterOptions };
   const { columns, warnings, ...used } = (await api.request(previewDocument, input)).rosterPreview;
   if (columns.length === 0) return send(input);
@@ -80,11 +94,17 @@ export async function withRoster<Payload>(
   return payload;
 }
 
-async function loadRoster(file: string, context: CliContext): Promise<RosterFile> {
+async function loadRoster(
+  file: string,
+  encoding: string | undefined,
+  context: CliContext,
+): Promise<RosterFile> {
   try {
     const bytes = await readInputBytes(file, context, maxRosterFileBytes);
-    return await readRosterFile(new Blob([new Uint8Array(bytes)]));
+    return await readRosterFile(new Blob([new Uint8Array(bytes)]), encoding);
   } catch (error) {
-    throw new UsageError(`Cannot read the roster ${file}: ${describeError(error)}`);
+    const choices = error instanceof EncodingError ? error.choices : [];
+    const lines = choices.map(({ encoding: name, sample }) => `  --encoding ${name}  ${sample}`);
+    throw new UsageError([`Cannot read the roster ${file}: ${describeError(error)}`, ...lines].join('\n'));
   }
 }

@@ -1,10 +1,11 @@
 import { Upload } from 'lucide-preact';
 import { useId, useRef, useState } from 'preact/hooks';
-import { readRosterFile } from '../../../domain/roster-file/read.ts';
+import { EncodingError, readRosterFile } from '../../../domain/roster-file/read.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { Feedback } from '../../actions/feedback.tsx';
 import { CheckField, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FieldMessages } from '../../actions/form-errors.tsx';
+import { revealInDialog } from '../../actions/notices.tsx';
 import { usePreview } from '../../actions/use-preview.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
@@ -45,18 +46,24 @@ export function RosterField({ value, change }: RosterProps) {
   latest.current = change;
   const [isImported, setImported] = useState(false);
   const [fileOutcome, setFileOutcome] = useState<Outcome>(succeeded);
+  const [question, setQuestion] = useState<{ file: File; error: EncodingError }>();
   const [label, hint] = classFieldTexts.students;
-  const load = async (input: HTMLInputElement) => {
-    const file = input.files?.[0];
-    if (!file) return;
+  const load = async (file: File, encoding?: string) => {
+    setQuestion(undefined);
     try {
-      const { text, warnings } = await readRosterFile(file);
+      const { text, warnings } = await readRosterFile(file, encoding);
       setImported(true);
       setFileOutcome({ ...succeeded, warnings });
       latest.current({ students: text, rosterOptions: {} });
     } catch (error) {
-      setFileOutcome(fail(`Cannot import ${file.name}. ${describeError(error)}`));
+      const isQuestion = error instanceof EncodingError;
+      if (isQuestion) setQuestion({ file, error });
+      setFileOutcome(isQuestion ? succeeded : fail(`Cannot import ${file.name}. ${describeError(error)}`));
     }
+  };
+  const loadPicked = async (input: HTMLInputElement) => {
+    const file = input.files?.[0];
+    if (file) await load(file);
     // Allow the same file to be chosen again after it has been corrected.
     input.value = '';
   };
@@ -83,12 +90,36 @@ export function RosterField({ value, change }: RosterProps) {
           type="file"
           accept=".csv,.tsv,.txt,.xlsx"
           hidden
-          onChange={({ currentTarget }) => void load(currentTarget)}
+          onChange={({ currentTarget }) => void loadPicked(currentTarget)}
         />
       </div>
+      {question && (
+        <EncodingQuestion {...question} choose={(encoding) => void load(question.file, encoding)} />
+      )}
       <Feedback outcome={value.students === '' ? { ...fileOutcome, warnings: [] } : fileOutcome} />
       <RosterPreview value={value} change={change} isImported={isImported} />
     </>
+  );
+}
+
+interface EncodingQuestionProps {
+  readonly file: File;
+  readonly error: EncodingError;
+  choose(encoding: string): void;
+}
+
+function EncodingQuestion({ file, error, choose }: EncodingQuestionProps) {
+  return (
+    <div class="notice warn" role="alert" ref={revealInDialog}>
+      Cannot import {file.name} yet. {error.message}
+      <div class="encodings">
+        {error.choices.map(({ encoding, region, sample }) => (
+          <button key={encoding} type="button" onClick={() => choose(encoding)}>
+            <strong>{sample}</strong> {region}
+          </button>
+        ))}
+      </div>
+    </div>
   );
 }
 

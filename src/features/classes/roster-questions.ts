@@ -1,0 +1,87 @@
+/** Asks for the columns of a roster whose names are in doubt. A guess would drop surnames or students unnoticed. */
+import {
+  isAboutStudent,
+  readHeading,
+  readNumberedHeading,
+  toHeadingKey,
+  type Heading,
+} from '../../domain/roster-words.ts';
+import type { RosterTable } from './roster-table.ts';
+
+export type Question =
+  | { readonly kind: 'noHeading' | 'numbers' | 'secondColumn' }
+  /** `subject` is the heading, or the name in the first row. */
+  | { readonly kind: 'repeated' | 'merged' | 'partial' | 'firstRow'; readonly subject: string };
+
+const nameParts: ReadonlySet<Heading | undefined> = new Set(['firstName', 'lastName']);
+const nameHeadings = nameParts.union(new Set<Heading>(['name', 'fullName', 'person']));
+
+/**
+ * Returns why the columns that the headings suggest may not hold the whole names of all students.
+ *
+ * @param columns.names - The indexes of the suggested columns.
+ * @param columns.textColumns - The indexes of all columns whose values could be parts of names.
+ */
+export function findDoubt(
+  headings: readonly string[],
+  { names, textColumns }: { readonly names: readonly number[]; readonly textColumns: readonly number[] },
+): Question | undefined {
+  const used = names.map((index) => headings[index] ?? '');
+  const unused = textColumns.filter((index) => !names.includes(index));
+  const others = unused.map((index) => headings[index] ?? '');
+  const repeated = others.find(
+    (other) =>
+      nameHeadings.has(readNumberedHeading(other)) || used.some((heading) => repeats(other, heading)),
+  );
+  if (repeated !== undefined) return { kind: 'repeated', subject: repeated };
+  const [first] = used;
+  if (first === undefined) return { kind: 'noHeading' };
+  // Only the first cell of a merged heading has its text.
+  const merged = names.find((index) => headings[index + 1] === '' && unused.includes(index + 1));
+  if (merged !== undefined) return { kind: 'merged', subject: headings[merged] ?? '' };
+  const isPartial = used.length === 1 && nameParts.has(readHeading(first));
+  return isPartial && others.some((other) => readHeading(other) === undefined)
+    ? { kind: 'partial', subject: first }
+    : undefined;
+}
+
+/** A second surname can also have a word for its number, as in "Segundo apellido" beside "Apellido". */
+function repeats(other: string, heading: string): boolean {
+  const [otherKey, key] = [toHeadingKey(other), toHeadingKey(heading)];
+  const isSurname = readHeading(heading) === 'lastName' && !isAboutStudent(heading);
+  return otherKey === key || (isSurname && otherKey.includes(key));
+}
+
+/** Returns the cause, and the columns to choose from with an example of each. */
+export function describeQuestion(question: Question, { headings, columns, rows }: RosterTable): string {
+  const choices = columns.map((column, index) => {
+    const example = rows.find(({ cells }) => cells[index])?.cells[index];
+    const label = headings?.[index] ? `${index + 1} ${quote(column)}` : column;
+    return example ? `${label} (${quote(example)})` : label;
+  });
+  return `${describeCause(question)} Choose the name columns from: ${choices.join(', ')}.`;
+}
+
+function describeCause(question: Question): string {
+  switch (question.kind) {
+    case 'noHeading':
+      return 'No heading marks a column of names.';
+    case 'numbers':
+      return 'The first column holds numbers or dates, not names.';
+    case 'secondColumn':
+      return 'The second column holds neither Proxmox users nor email addresses. If it holds logins, specify a realm. If the list has a heading row, specify that too.';
+    case 'repeated':
+      return `The heading ${quote(question.subject)} is repeated or numbered. If its columns are separate lists, move them into one.`;
+    case 'merged':
+      return `The heading ${quote(question.subject)} spans several columns.`;
+    case 'partial':
+      return `The column ${quote(question.subject)} may hold only a part of each name.`;
+    case 'firstRow':
+      return `Only the first row, ${quote(question.subject)}, has no login. If it is no student, delete it or specify that the list has a heading row.`;
+  }
+}
+
+/** Quotes the start of a cell for a message. */
+export function quote(cell: string): string {
+  return JSON.stringify(cell.length > 60 ? `${cell.slice(0, 60).toWellFormed()}…` : cell);
+}
