@@ -45,7 +45,7 @@ export interface TemplateCache {
    * a change has been detected since.
    */
   lastScan?: ScanSummary;
-  /** The finished tasks in the cluster's list when `detectChange` last handled it. */
+  /** The latest finished tasks when `detectChange` last handled them. */
   seenTasks?: readonly TaskStatus[];
   /** The number of scans in progress. While it is above 0, neither the timer nor change detection starts a scan. */
   activeScans: number;

@@ -124,12 +124,16 @@ async function expireChangedOriginals(
   client: ProxmoxClient,
   { cache, last, tasks, signal }: TaskPoll,
 ): Promise<boolean> {
-  const listed = tasks.filter(({ running }) => !running);
   const nodes = new Set(last.originals.map(({ node }) => node));
-  const added = await listNewTasks(client, { seen: cache.seenTasks, listed, nodes, signal });
+  const { finished, added } = await listNewTasks(client, {
+    seen: cache.seenTasks,
+    listed: tasks,
+    nodes,
+    signal,
+  });
   // A scan that has started meanwhile may already have used the cache, so the tasks are left for the next poll.
   if (cache.activeScans > 0) return false;
-  cache.seenTasks = listed;
+  cache.seenTasks = finished;
   const changed = listChangedVmids(added).filter((vmid) => last.possibleOriginals.includes(vmid));
   if (changed.length > 0) noteEvent(cache, 'guests-changed', { vmids: changed });
   return changed.length > 0;

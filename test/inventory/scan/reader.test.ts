@@ -31,3 +31,29 @@ test.each<Parameters<Simulator['control']>[0]>([
   await run(reader.observe({ known: [] }));
   expect(await pollTwice()).toEqual([false, false]);
 });
+
+test('a poll notices a rebuild on a node whose running tasks fill the list of the cluster, once', async () => {
+  const { run, connect, clock } = simulateCluster();
+  const toTask = (id: number, type: string, startTime: number) => ({
+    upid: `UPID:pve1:${id.toString(16).padStart(8, '0')}:00000001:${startTime.toString(16).padStart(8, '0')}:${type}:100:root@pam:`,
+  });
+  const consoles = Array.from({ length: 25 }, (_, index) => toTask(index, 'vncproxy', 1000));
+  const history = [{ ...toTask(30, 'vzdump', 900), endtime: 901, status: 'OK' }];
+  const client = connect({
+    wrapTransport: (transport) => async (request) => {
+      if (!/\/(?:cluster|pve1)\/tasks/.test(request.path)) return transport(request);
+      const data = request.path.includes('cluster') ? consoles : history;
+      return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
+    },
+  });
+  const reader = new ClusterReader(client);
+  const poll = () => run(reader.poll(0));
+  await run(reader.observe({ known: [] }));
+  expect([await poll(), await poll()]).toEqual([false, false]);
+
+  history.unshift({ ...toTask(31, 'qmtemplate', 1100), endtime: 1101, status: 'OK' });
+  await clock.advance(15_000);
+  expect(await poll()).toBe(true);
+  await run(reader.observe({ known: [] }));
+  expect([await poll(), await poll()]).toEqual([false, false]);
+});
