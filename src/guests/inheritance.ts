@@ -11,8 +11,8 @@ import type { PresentGuest } from './inspection.ts';
 import { readCloneState } from './step-state.ts';
 
 /**
- * Returns whether someone has edited the firewall of a copy that is about to be cloned. No scan would notice that, and
- * each new copy would differ from the original again. The edit is recorded, so that the next scan withdraws the copy.
+ * Returns whether someone has edited the firewall of a copy that is about to be cloned. Scans take a day to notice that,
+ * and each new copy would differ from the original again. The edit is recorded, so that the next scan withdraws the copy.
  */
 export async function noticeFirewallEdit(
   context: StepContext,

@@ -38,6 +38,7 @@ const trackedColumns = {
   sourceVmid: true,
   generation: true,
   inheritance: true,
+  lastVerifiedAt: true,
 } as const;
 
 /** Reads the templates whose existence a scan must check, which are all templates not marked MISSING. */

@@ -52,7 +52,7 @@ function scanClusters(
   return Promise.all(
     clusters.map(async (cluster) => {
       const except = await readUnrelatedReplicas(engine.store.prisma, cluster.id, subject);
-      cluster.reader.note('request-made', { except });
+      cluster.reader.note(subject || vmids.length > 0 ? 'request-made' : 'scan-requested', { except });
       cluster.client.retryCredentials();
       const observation = await cluster.reader.withNewTemplates(vmids, () =>
         scanAndRefresh({ engine, cluster }),

@@ -55,6 +55,10 @@ export interface TemplateCache {
    * They are remembered so that the same contradiction triggers only one new check.
    */
   contradictions: ReadonlySet<string>;
+  /** Whether the next scan must read the firewall of every copy. */
+  areFirewallsExpired: boolean;
+  /** The VMIDs of the copies whose firewalls must be read again. */
+  dueFirewalls: Set<number>;
   /** The pool of each possible template at the last scan, by VMID. */
   pools: ReadonlyMap<number, string | undefined>;
   /** The last reading of the permissions, with its time and a digest of the templates that existed then. */
@@ -82,6 +86,8 @@ export function createTemplateCache(): TemplateCache {
     activeScans: 0,
     listings: new VolumeListings(),
     contradictions: new Set(),
+    areFirewallsExpired: false,
+    dueFirewalls: new Set(),
     pools: new Map(),
     requested: new Set(),
     free: new Set(),
@@ -110,6 +116,7 @@ export function noteEvent(
   if (isExpiredBy(facts.configurations, event))
     guests.expire(vmids ?? guests.listVmids().difference(new Set(except)));
   if (isExpiredBy(facts.volumes, event)) listings.expire();
+  if (isExpiredBy(facts.copyFirewalls, event)) cache.areFirewallsExpired = true;
   if (isExpiredBy(facts.permissions, event) && access) access.at = -Infinity;
 }
 

@@ -4,7 +4,9 @@
  */
 
 export type ClusterEvent =
-  /** Someone asks for a scan, or for something that begins with one, such as a plan or a removal. */
+  /** Someone asks for a scan of the whole cluster. */
+  | 'scan-requested'
+  /** Someone asks for something that begins with a scan, such as a plan or a removal. */
   | 'request-made'
   /** The next scan must not miss a lost disk. */
   | 'volumes-needed'
@@ -51,20 +53,26 @@ export const facts = {
   configurations: {
     shows: "A template's settings or an original's firewall are edited, or a disk is moved",
     maxAge: 10 * minute,
-    expiredBy: ['request-made', 'reading-outdated', 'guests-changed'],
+    expiredBy: ['scan-requested', 'request-made', 'reading-outdated', 'guests-changed'],
     onFailure: 'The template keeps its state',
   },
   // On file storage, a listing runs `qemu-img` for every disk of every guest (`list_images` in pve-storage).
   volumes: {
     shows: 'Any other volume is deleted, or an ISO image is added',
     maxAge: hour,
-    expiredBy: ['request-made', 'volumes-needed', 'cluster-lost'],
+    expiredBy: ['scan-requested', 'request-made', 'volumes-needed', 'cluster-lost'],
     onFailure: 'No disk counts as missing',
+  },
+  copyFirewalls: {
+    shows: "A copy's firewall is edited",
+    maxAge: 24 * hour,
+    expiredBy: ['scan-requested'],
+    onFailure: 'The copy keeps its state',
   },
   permissions: {
     shows: 'An ACL entry, role or group changes',
     maxAge: hour,
-    expiredBy: ['request-made'],
+    expiredBy: ['scan-requested', 'request-made'],
     onFailure: 'The last reading stays, but gives no template trust',
   },
   privileges: {

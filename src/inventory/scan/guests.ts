@@ -19,7 +19,7 @@ import { toRegularName } from '../lineage/incomplete-name.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
 import { readEarlierBootOrders, readSettings } from '../settings.ts';
-import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
+import { fingerprintRow, type CachedGuest, type ListedGuest } from './cache.ts';
 import { completeInheritance, type InheritanceOptions } from './inheritance.ts';
 import { isRereadDue, type ScanInterval } from './schedule.ts';
 
@@ -32,7 +32,6 @@ export interface GuestReadResult {
 }
 
 export interface GuestReadOptions extends InheritanceOptions {
-  cache: TemplateCache;
   interval: ScanInterval;
   /** Leaves out the firewalls and passwords. */
   skipsInheritance?: boolean;
@@ -58,7 +57,8 @@ export async function readGuests(
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
   const { cache, interval, signal } = options;
   const cached = cache.guests.get(row.vmid);
-  if (cached && matchesRow(cached, row) && !isRereadDue(row.vmid, interval)) return { row, read: cached };
+  const isDue = isRereadDue(row.vmid, interval) || cache.dueFirewalls.has(row.vmid);
+  if (cached && matchesRow(cached, row) && !isDue) return { row, read: cached };
   try {
     return { row, read: await readGuest(row, options) };
   } catch (error) {
@@ -99,6 +99,7 @@ export async function readGuest(
       read = { ...read, details: { ...details, inheritance } };
   }
   if (read !== cached) cache.guests.set(row.vmid, read);
+  cache.dueFirewalls.delete(row.vmid);
   return read;
 }
 

@@ -1,8 +1,8 @@
 /**
  * Decides when a scan reads a firewall or a cloud-init password. A firewall has its own file, so an original's is read
- * with each read of its configuration. That of a copy, or of a class base that nothing follows, is read only if nothing is
- * recorded for it, so that the cost does not grow with the nodes. A password is part of the configuration, and is read
- * only when that has changed.
+ * with each read of its configuration. A copy's is read rarely (see `markDueFirewalls`), so that the cost does not grow
+ * with the nodes, and that of a class base that nothing follows only once. A password is part of the configuration, and is
+ * read only when that has changed.
  */
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
@@ -16,13 +16,21 @@ import {
 } from '../inheritance/values.ts';
 import type { TemplateDetails } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
+import type { TemplateCache } from './cache.ts';
+import { facts } from './freshness.ts';
+import { isRereadDue } from './schedule.ts';
 
 type CopyColumns = Partial<
   Pick<TemplateRow, 'isReplica' | 'isClassTemplate' | 'isBaseCopy' | 'sourceClusterId'>
 >;
 
 export type InheritanceRow = CopyColumns &
-  Partial<Pick<TemplateRow, 'inheritance' | 'generation' | 'configDigest' | 'sourceVmid' | 'replicate'>>;
+  Partial<
+    Pick<
+      TemplateRow,
+      'inheritance' | 'generation' | 'configDigest' | 'sourceVmid' | 'replicate' | 'lastVerifiedAt'
+    >
+  >;
 
 /** Returns whether a template is a replica, a link copy or the copy of a class base. People edit all others. */
 export function isCopyRow({ isReplica, isClassTemplate, isBaseCopy, sourceClusterId }: CopyColumns): boolean {
@@ -31,9 +39,34 @@ export function isCopyRow({ isReplica, isClassTemplate, isBaseCopy, sourceCluste
 
 export interface InheritanceOptions {
   client: ProxmoxClient;
+  cache: TemplateCache;
   /** The recorded templates by VMID. */
   rows?: ReadonlyMap<number, InheritanceRow>;
   signal?: AbortSignal;
+}
+
+/**
+ * Finds the copies whose firewalls a scan must read. The period counts from the row's last verification, so that a
+ * restart neither repeats nor skips a read.
+ */
+export function markDueFirewalls(
+  cache: TemplateCache,
+  known: readonly (InheritanceRow & { vmid: number })[],
+  now: number,
+): void {
+  for (const row of known.filter(isCopyRow)) {
+    const cached = cache.guests.get(row.vmid)?.details;
+    const interval = {
+      from: Number(row.lastVerifiedAt ?? now),
+      to: now,
+      periodMs: facts.copyFirewalls.maxAge,
+    };
+    // The cache may be newer than the row, if the scan that found an edit was not recorded.
+    const isDisputed = cached?.inheritance?.values['firewall'] !== undefined && hasOtherFirewall(row, cached);
+    if (cache.areFirewallsExpired || isDisputed || isRereadDue(row.vmid, interval))
+      cache.dueFirewalls.add(row.vmid);
+  }
+  cache.areFirewallsExpired = false;
 }
 
 /**
@@ -47,7 +80,7 @@ export async function completeInheritance(
   { config, details, cached }: { config: GuestConfig; details: TemplateDetails; cached?: TemplateDetails },
   options: InheritanceOptions,
 ): Promise<Inheritance> {
-  const { client, rows, signal } = options;
+  const { client, cache, rows, signal } = options;
   const { values, isos } = describeInheritance(config, details.needs);
   const row = rows?.get(guest.vmid);
   // The row may be that of an earlier guest with this VMID.
@@ -61,7 +94,8 @@ export async function completeInheritance(
 
   const isFirewallSettled =
     isSettled('firewall') || ('firewall' in recorded && isUnfollowedBase(guest.vmid, rows));
-  const firewall = isFirewallSettled ? pick(recorded, 'firewall') : await readFirewall(options, guest);
+  const isFirewallDue = !isFirewallSettled || cache.dueFirewalls.has(guest.vmid);
+  const firewall = isFirewallDue ? await readFirewall(options, guest) : pick(recorded, 'firewall');
   const previous = recorded['firewall'] ?? cached?.inheritance?.values['firewall'];
   // A guest that has just been deleted seems to have an empty firewall.
   if (previous !== undefined && previous !== (firewall['firewall'] ?? previous))

@@ -21,7 +21,7 @@ import { expirePoolChanges, noteEvent, noteOutdated, type TemplateCache } from '
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { expireChangedDisks } from './disk-probes.ts';
 import { readGuests, type GuestReadResult } from './guests.ts';
-import { hasOtherFirewall, type InheritanceRow } from './inheritance.ts';
+import { hasOtherFirewall, markDueFirewalls, type InheritanceRow } from './inheritance.ts';
 import { addIsos } from './isos.ts';
 import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
@@ -92,6 +92,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
   const read = async () => {
     try {
       expireChanged(options);
+      markDueFirewalls(cache, options.known, clock.now());
       const { result, conflicts } = await repeatUntilStable(runPass, cache.conflicts);
       cache.conflicts = conflicts;
       if (!('guestReads' in result)) return reportUnreachable(result.failure);

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { ClusterReader } from '../../../src/inventory/scan/reader.ts';
 import { pollTemplateResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
+import { FakeCluster, fakeTemplate } from '../support/fake-cluster.ts';
 import { simulateCluster } from '../support/simulated-cluster.ts';
 
 test('a poll does not validate a list that differs only in the order of its rows', async () => {
@@ -56,4 +57,50 @@ test('a poll notices a rebuild on a node whose running tasks fill the list of th
   expect(await poll()).toBe(true);
   await run(reader.observe({ known: [] }));
   expect([await poll(), await poll()]).toEqual([false, false]);
+});
+
+/** A cluster with template 100, and copies of it that have rows. */
+async function openCopies(count: number) {
+  const cluster = new FakeCluster();
+  const vmids = Array.from({ length: count }, (_, index) => 1000 + index);
+  cluster.guests = [100, ...vmids].map((vmid) => fakeTemplate(vmid, 'pve1'));
+  const reader = new ClusterReader(cluster.client);
+  const first = await reader.observe({ known: [] });
+  let known = first.templates.map(({ vmid, details }) => ({
+    vmid,
+    isReplica: vmid !== 100,
+    sourceVmid: 100,
+    generation: details?.generation,
+    inheritance: JSON.stringify(details?.inheritance),
+    lastVerifiedAt: new Date(first.at),
+  }));
+  const listVmids = (paths: string[], end: string) =>
+    paths.filter((path) => path.endsWith(end)).map((path) => Number(path.split('/')[4]));
+  /** Scans after some minutes, and returns the VMIDs whose configurations and firewalls it has read. */
+  const scan = async (minutes: number) => {
+    await cluster.clock.advance(minutes * 60_000);
+    cluster.calls.length = cluster.firewallCalls.length = 0;
+    const { at } = await reader.observe({ known });
+    known = known.map((row) => ({ ...row, lastVerifiedAt: new Date(at) }));
+    return {
+      configurations: listVmids(cluster.calls, '/config'),
+      firewalls: listVmids(cluster.firewallCalls, '/options'),
+    };
+  };
+  return { cluster, reader, vmids, scan };
+}
+
+test("a day of scans reads each copy's firewall once, and so does a requested scan, but no other request", async () => {
+  const { reader, vmids, scan } = await openCopies(20);
+  const readCopies = async (minutes: number) =>
+    (await scan(minutes)).firewalls.filter((vmid) => vmid !== 100);
+  const day: number[] = [];
+  for (let count = 0; count < 24 * 12; count += 1) day.push(...(await readCopies(5)));
+  expect(day.toSorted()).toEqual(vmids);
+
+  reader.note('request-made');
+  expect(await readCopies(0)).toEqual([]);
+  reader.note('scan-requested');
+  expect((await readCopies(0)).toSorted()).toEqual(vmids);
+  expect(await readCopies(0)).toEqual([]);
 });
