@@ -76,10 +76,13 @@ export async function confirmWithNodes(
   draft: Plan,
 ): Promise<ClusterObservation> {
   const { cluster, signal } = options;
-  // A replica that is about to be changed may have been edited since it was cached.
-  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
-    method ? [sourceVmid, vmid ?? sourceVmid] : [],
-  );
+  // A replica that is about to be changed or cloned may have been edited since it was cached.
+  const sources = [
+    ...draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
+      method ? [sourceVmid, vmid ?? sourceVmid] : [],
+    ),
+    ...draft.steps.map(({ cloneSourceVmid }) => cloneSourceVmid),
+  ];
   return verifyLineage(options, await cluster.reader.confirm(observation, { sources, signal }));
 }
 

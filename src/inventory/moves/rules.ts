@@ -82,7 +82,7 @@ export function findDiskChange(found: FoundTemplate, row: MoveRow): DiskChange |
   const record = readDiskRecord(row);
   const moveCount = record ? countMoves(found, row, record) : estimateMoves(found, row);
   if (moveCount === 0) return undefined;
-  return { moveCount, since: findLastRead(found, row, record), usedMoves: record?.moves ?? [] };
+  return { moveCount, since: findLastRead(row, record), usedMoves: record?.moves ?? [] };
 }
 
 /**
@@ -191,9 +191,9 @@ function hasOtherStorages({ details }: FoundTemplate, { storageNames }: MoveRow)
 
 /**
  * Returns the latest time at which the old volumes are known to have been read. A scan may have used its cache, so it
- * vouches only for the start of the cache's period. Within one storage, it may take a listing to see a change.
+ * vouches only for the oldest configuration or listing that it may have used.
  */
-function findLastRead(found: FoundTemplate, row: MoveRow, record: DiskRecord | undefined): number {
-  const { maxAge } = hasOtherStorages(found, row) ? facts.configurations : facts.volumes;
+function findLastRead(row: MoveRow, record: DiskRecord | undefined): number {
+  const maxAge = Math.max(facts.copies.maxAge, facts.volumes.maxAge);
   return Math.max(record?.readAt ?? Number(row.discoveredAt), Number(row.lastVerifiedAt) - maxAge);
 }

@@ -40,6 +40,8 @@ export interface TemplateCache {
   guests: GuestCache;
   /** When the last scan began to read the configurations that were due, in epoch milliseconds. */
   scannedAt?: number;
+  /** The same moment on the clock of the copies (see `toCopyInterval`). */
+  copiesScannedAt?: number;
   /**
    * The summary of the last scan. Undefined before the first scan, if the last scan could not reach the cluster, or if
    * a change has been detected since.
@@ -113,7 +115,7 @@ export function noteEvent(
   const { guests, listings, access } = cache;
   // Without a summary, every poll reports a change until the next scan.
   if (isExpiredBy(facts.resources, event)) cache.lastScan = undefined;
-  if (isExpiredBy(facts.configurations, event))
+  if (isExpiredBy(facts.configurations, event) || isExpiredBy(facts.copies, event))
     guests.expire(vmids ?? guests.listVmids().difference(new Set(except)));
   if (isExpiredBy(facts.volumes, event)) listings.expire();
   if (isExpiredBy(facts.copyFirewalls, event)) cache.areFirewallsExpired = true;

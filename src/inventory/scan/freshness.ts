@@ -31,6 +31,9 @@ interface Fact {
 const minute = 60_000;
 const hour = 60 * minute;
 
+/** This many copies are reread as often as the originals. More take turns, but none waits longer than `facts.copies` says. */
+export const copiesPerPeriod = 300;
+
 export const facts = {
   resources: {
     shows: 'A template is made, deleted, renamed or migrated. A node or storage fails',
@@ -55,6 +58,12 @@ export const facts = {
     maxAge: 10 * minute,
     expiredBy: ['scan-requested', 'request-made', 'reading-outdated', 'guests-changed'],
     onFailure: 'The template keeps its state',
+  },
+  copies: {
+    shows: `A copy's settings are edited or its disk is moved, among more than ${copiesPerPeriod} copies`,
+    maxAge: hour,
+    expiredBy: ['scan-requested', 'request-made', 'reading-outdated', 'guests-changed'],
+    onFailure: 'The copy keeps its state',
   },
   // On file storage, a listing runs `qemu-img` for every disk of every guest (`list_images` in pve-storage).
   volumes: {

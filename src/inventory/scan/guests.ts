@@ -20,7 +20,7 @@ import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type TemplateDetails } from '../observation.ts';
 import { readEarlierBootOrders, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest } from './cache.ts';
-import { completeInheritance, type InheritanceOptions } from './inheritance.ts';
+import { completeInheritance, isCopyRow, type InheritanceOptions } from './inheritance.ts';
 import { isRereadDue, type ScanInterval } from './schedule.ts';
 
 /** The result of reading the configuration of a guest that may be a template. */
@@ -33,6 +33,7 @@ export interface GuestReadResult {
 
 export interface GuestReadOptions extends InheritanceOptions {
   interval: ScanInterval;
+  copyInterval: ScanInterval;
   /** Leaves out the firewalls and passwords. */
   skipsInheritance?: boolean;
 }
@@ -55,7 +56,8 @@ export async function readGuests(
 }
 
 async function readGuestCached(row: GuestResource, options: GuestReadOptions): Promise<GuestReadResult> {
-  const { cache, interval, signal } = options;
+  const { cache, rows, signal } = options;
+  const interval = isCopyRow(rows?.get(row.vmid) ?? {}) ? options.copyInterval : options.interval;
   const cached = cache.guests.get(row.vmid);
   const isDue = isRereadDue(row.vmid, interval) || cache.dueFirewalls.has(row.vmid);
   if (cached && matchesRow(cached, row) && !isDue) return { row, read: cached };
@@ -85,7 +87,7 @@ const mebibyte = 2 ** 20;
  */
 export async function readGuest(
   row: ListedGuest,
-  options: Omit<GuestReadOptions, 'interval'>,
+  options: Omit<GuestReadOptions, 'interval' | 'copyInterval'>,
 ): Promise<CachedGuest> {
   const { client, cache, signal, skipsInheritance } = options;
   const config = await getGuestConfig(client, row, { signal });

@@ -21,12 +21,13 @@ import { expirePoolChanges, noteEvent, noteOutdated, type TemplateCache } from '
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { expireChangedDisks } from './disk-probes.ts';
 import { readGuests, type GuestReadResult } from './guests.ts';
-import { hasOtherFirewall, markDueFirewalls, type InheritanceRow } from './inheritance.ts';
+import { hasOtherFirewall, isCopyRow, markDueFirewalls, type InheritanceRow } from './inheritance.ts';
 import { addIsos } from './isos.ts';
 import { checkLocks } from './locks.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 import { checkStoragePlugins } from './plugins.ts';
 import { listConflicts, repeatUntilStable, type Pass } from './repetition.ts';
+import { toCopyInterval } from './schedule.ts';
 import { addStampReadings } from './stamps.ts';
 import { isUnfinished } from './unfinished.ts';
 import { checkTemplateVolumes, expireVolumeChecks } from './volumes.ts';
@@ -170,7 +171,20 @@ async function collectGuests(
   expireVolumeChecks(cache, { guests: candidates, storages, interval });
   await expireChangedDisks(options, { guests: candidates, storages, interval });
   const rows = new Map(options.known.map((row) => [row.vmid, row]));
-  const readOptions = { client, cache, interval, rows, skipsInheritance: options.isSurvey, signal };
+  const copyInterval = toCopyInterval(
+    interval,
+    cache.copiesScannedAt,
+    options.known.filter(isCopyRow).length,
+  );
+  const readOptions = {
+    client,
+    cache,
+    interval,
+    copyInterval,
+    rows,
+    skipsInheritance: options.isSurvey,
+    signal,
+  };
   const results = await readGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
@@ -186,6 +200,7 @@ async function collectGuests(
     readOptions,
   );
   cache.scannedAt = interval.to;
+  cache.copiesScannedAt = copyInterval.to;
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
   const expected = new Set([...known, ...markerSources]);

@@ -3,7 +3,7 @@
  * reveal most edits or a deleted volume. All times are in epoch milliseconds.
  */
 import type { StorageVolume } from '../../proxmox/endpoints/storages.ts';
-import { facts, isFresh } from './freshness.ts';
+import { copiesPerPeriod, facts, isFresh } from './freshness.ts';
 
 /** The multiples of this number, modulo 1, are evenly spread, also for VMIDs in steps of 10 or 100. */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
@@ -23,6 +23,22 @@ export interface ScanInterval {
  */
 export function isRereadDue(vmid: number, interval: ScanInterval): boolean {
   return includesOffset(interval, (vmid * goldenRatio) % 1);
+}
+
+/**
+ * Returns the time between two scans on the clock of a cluster's copies, which runs slower the more there are: at half
+ * the speed for 600. A longer period would instead move every offset whenever the number changes.
+ *
+ * @param from - The end of the previous result.
+ */
+export function toCopyInterval(
+  interval: ScanInterval,
+  from: number | undefined,
+  copies: number,
+): ScanInterval {
+  if (from === undefined || interval.from === undefined) return interval;
+  const slowdown = Math.min(copies / copiesPerPeriod, facts.copies.maxAge / facts.configurations.maxAge);
+  return { ...interval, from, to: from + (interval.to - interval.from) / Math.max(1, slowdown) };
 }
 
 /** Returns whether a template's disks must be probed. */

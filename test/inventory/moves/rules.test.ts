@@ -94,8 +94,8 @@ test('no move excuses another key, an original, or the plain disk of a modified 
 test('a scan that may have used its cache does not count as a read', () => {
   const findSince = (at: number) =>
     findDiskChange(find(moved), record({ lastVerifiedAt: new Date(at) }))?.since;
-  expect(findSince(readAt + 9 * minute)).toBe(readAt);
-  expect(findSince(1000 * minute)).toBe(990 * minute);
+  expect(findSince(readAt + 59 * minute)).toBe(readAt);
+  expect(findSince(1000 * minute)).toBe(940 * minute);
 });
 
 test('renumbered volumes stand for the recorded generation, and are recorded once', () => {

@@ -76,12 +76,14 @@ async function openCopies(count: number) {
   }));
   const listVmids = (paths: string[], end: string) =>
     paths.filter((path) => path.endsWith(end)).map((path) => Number(path.split('/')[4]));
+  const verify = (at: number) => (known = known.map((row) => ({ ...row, lastVerifiedAt: new Date(at) })));
   /** Scans after some minutes, and returns the VMIDs whose configurations and firewalls it has read. */
-  const scan = async (minutes: number) => {
+  const scan = async (minutes: number, isJustVerified = false) => {
     await cluster.clock.advance(minutes * 60_000);
+    if (isJustVerified) verify(cluster.clock.now());
     cluster.calls.length = cluster.firewallCalls.length = 0;
     const { at } = await reader.observe({ known });
-    known = known.map((row) => ({ ...row, lastVerifiedAt: new Date(at) }));
+    verify(at);
     return {
       configurations: listVmids(cluster.calls, '/config'),
       firewalls: listVmids(cluster.firewallCalls, '/options'),
@@ -103,4 +105,24 @@ test("a day of scans reads each copy's firewall once, and so does a requested sc
   reader.note('scan-requested');
   expect((await readCopies(0)).toSorted()).toEqual(vmids);
   expect(await readCopies(0)).toEqual([]);
+});
+
+test.each([
+  [300, 10],
+  [600, 20],
+  [1900, 60],
+])('each of %i copies is reread every %i minutes, and the original every ten', async (count, minutes) => {
+  const { vmids, scan } = await openCopies(count);
+  const reads: number[] = [];
+  // A due firewall would add a read, so each scan directly follows a verification by another process.
+  for (let elapsed = 0; elapsed < minutes; elapsed += 10)
+    reads.push(...(await scan(10, true)).configurations);
+  expect(reads.filter((vmid) => vmid !== 100).toSorted()).toEqual(vmids);
+  expect(reads.filter((vmid) => vmid === 100)).toHaveLength(minutes / 10);
+});
+
+test('in a large cluster, a copy whose entry in the list has changed is read at once', async () => {
+  const { cluster, scan } = await openCopies(400);
+  cluster.guests[1] = fakeTemplate(1000, 'pve1', { tags: 'edited' });
+  expect((await scan(0)).configurations).toEqual([1000]);
 });
