@@ -63,8 +63,8 @@ export interface TemplateCache {
   dueFirewalls: Set<number>;
   /** The pool of each possible template at the last scan, by VMID. */
   pools: ReadonlyMap<number, string | undefined>;
-  /** The last reading of the permissions, with its time and a digest of the templates that existed then. */
-  access?: { at: number; guests: string; access: ObservedAccess };
+  /** The last successful reading of the permissions. */
+  access?: ObservedAccess;
   /** See `ClusterReader.withNewTemplates`. */
   requested: Set<number>;
   /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
@@ -112,14 +112,13 @@ export function noteEvent(
   event: ClusterEvent,
   { vmids, except }: EventScope = {},
 ): void {
-  const { guests, listings, access } = cache;
+  const { guests, listings } = cache;
   // Without a summary, every poll reports a change until the next scan.
   if (isExpiredBy(facts.resources, event)) cache.lastScan = undefined;
   if (isExpiredBy(facts.configurations, event) || isExpiredBy(facts.copies, event))
     guests.expire(vmids ?? guests.listVmids().difference(new Set(except)));
   if (isExpiredBy(facts.volumes, event)) listings.expire();
   if (isExpiredBy(facts.copyFirewalls, event)) cache.areFirewallsExpired = true;
-  if (isExpiredBy(facts.permissions, event) && access) access.at = -Infinity;
 }
 
 /** Makes the scan read the given guests again. */

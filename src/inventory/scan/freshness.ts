@@ -80,8 +80,8 @@ export const facts = {
   },
   permissions: {
     shows: 'An ACL entry, role or group changes',
-    maxAge: hour,
-    expiredBy: ['scan-requested', 'request-made'],
+    maxAge: 'scan',
+    expiredBy: [],
     onFailure: 'The last reading stays, but gives no template trust',
   },
   privileges: {

@@ -1,9 +1,6 @@
-import { assert, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { listProblems } from '../../../src/features/status/index.ts';
-import { addAccess } from '../../../src/inventory/scan/access.ts';
-import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
 import { createTestEnvironment } from '../../support/environment/environment.ts';
-import { observe, template } from '../replication/plan/support/observed.ts';
 import { openAfterBadBuild } from '../replication/support/recovery-lab.ts';
 import { buildWorld, clusterId } from '../replication/support/small-world.ts';
 
@@ -13,7 +10,7 @@ const entry = (path: string, role: string) =>
 const denial = entry('/vms/9000', 'NoAccess');
 
 /** Replicates template 9000, which is in the pool `gold`, to pve2 and pve3. */
-async function openReplicated(acl: ReturnType<typeof entry>[]) {
+async function openReplicated(acl: ReturnType<typeof entry>[], intervals?: { scanMs: number }) {
   const clusters = buildWorld({ shared: 0 }).clusters.map((cluster) => ({
     ...cluster,
     users: [...(cluster.users ?? []), { id: 'tool@pve' }],
@@ -21,14 +18,17 @@ async function openReplicated(acl: ReturnType<typeof entry>[]) {
     acl: [...(cluster.acl ?? []), ...acl],
   }));
   const paths: string[] = [];
-  const lab = await createTestEnvironment({ world: { clusters }, onRequest: ({ path }) => paths.push(path) });
+  const lab = await createTestEnvironment({
+    world: { clusters },
+    intervals,
+    onRequest: ({ path }) => paths.push(path),
+  });
   onTestFinished(() => lab.close());
   const server = lab.boot();
   await lab.settle(server);
   return {
     ...lab,
     countAclRequests: () => paths.filter((path) => path.endsWith('/access/acl')).length,
-    client: server.clients.get(clusterId),
     scanAfter: async (ms: number) => {
       await lab.clock.advance(ms);
       await lab.drive(server.replicator.scan(clusterId));
@@ -75,20 +75,17 @@ test('replicas in the pool of a user who is denied later are reported until the 
   expect(await lab.scanAfter(hourMs)).toEqual([]);
 });
 
-test('the ACL is read once an hour, when the templates change, and while a replica is exposed', async () => {
-  const { client, ...lab } = await openReplicated([]);
-  assert(client);
-  const cache = createTemplateCache();
-  const countReads = async (minutes: number, pool?: string, integrityCode?: 'EXPOSED') => {
-    const before = lab.countAclRequests();
-    const templates = [template({ vmid: 100, node: 'pve1', more: { pool } })];
-    const known = [{ vmid: 101, isReplica: true, integrityCode }];
-    await lab.drive(addAccess(observe({ at: minutes * 60_000, templates }), { client, cache, known }));
-    return lab.countAclRequests() - before;
-  };
-  expect([await countReads(0), await countReads(59), await countReads(60)]).toEqual([1, 0, 1]);
-  expect([await countReads(61, 'gold'), await countReads(62, 'gold')]).toEqual([1, 0]);
-  expect(await countReads(63, 'gold', 'EXPOSED')).toBe(1);
+test('each periodic scan reads the ACL once, and reports a denial', async () => {
+  const scanMs = 5 * 60_000;
+  const lab = await openReplicated([entry('/vms', 'PVETemplateUser')], { scanMs });
+  await lab.drive(lab.clock.sleep(1.5 * scanMs));
+  const before = lab.countAclRequests();
+  await lab.drive(lab.clock.sleep(2 * scanMs));
+  expect(lab.countAclRequests() - before).toBe(2);
+
+  await lab.simulator.control({ do: 'set-acl', acl: denial });
+  await lab.drive(lab.clock.sleep(scanMs));
+  expect(await lab.store.prisma.template.count({ where: { integrityCode: 'EXPOSED' } })).toBe(2);
 });
 
 test('the replicas of a deleted original are not reported as exposed', async () => {

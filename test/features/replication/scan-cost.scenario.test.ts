@@ -45,6 +45,7 @@ test('families and pending removals add no writes or requests to a scheduled sca
     }),
   );
   await lab.drive(lab.clock.sleep(scanMs));
-  // Any scan reads the status, the resources and the version. This one also probes the disk of an original.
-  expect(counts).toEqual({ requests: 4, writes: 2 });
+  // Any scan reads the status, the resources, the version, the permissions and the ACL.
+  // This one also probes the disk of an original.
+  expect(counts).toEqual({ requests: 6, writes: 2 });
 });
