@@ -20,6 +20,7 @@ import type {
   SelectedRemoval,
 } from '../replication/index.ts';
 import { readCandidates, type RemovalContext } from './candidates.ts';
+import { assertStillExposed } from './exposure.ts';
 import { assertBaseCopyDispensable, assertNotLastCopy } from './last-copies.ts';
 import { awaitsNode } from './plan/decisions.ts';
 import { findGateBlockers, findRoutineRemovals } from './plan/gate.ts';
@@ -125,7 +126,11 @@ export async function authorizeRemoval(
   await assertBaseCopyDispensable(context, { clusterId, vmid });
   // An exposed replica may have no successor, and its original may have gone since the last scan.
   const where = { clusterId, vmid, integrityCode: 'EXPOSED' } as const;
-  if ((await context.store.prisma.template.count({ where })) > 0) await assertNotLastCopy(context, step);
+  const exposed = await context.store.prisma.template.findFirst({ where });
+  if (exposed) {
+    await assertStillExposed(context, exposed);
+    await assertNotLastCopy(context, step);
+  }
   const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);
   const reason =
     candidates.length === 0

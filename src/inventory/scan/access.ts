@@ -20,7 +20,8 @@ export async function addAccess(
   return { ...observation, access: cache.access };
 }
 
-async function readAccess({
+/** Asks Proxmox now. Returns undefined if a request fails, unless it is the ACL that the account may not read. */
+export async function readAccess({
   client,
   signal,
 }: Pick<ObserveOptions, 'client' | 'signal'>): Promise<ObservedAccess | undefined> {
