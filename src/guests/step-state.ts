@@ -212,6 +212,8 @@ const cloneStateSchema = z.object({
     .optional(),
   /** The error that kept the rollback from checking which volumes its task had created. */
   proofError: z.string().optional(),
+  /** The tasks for which that check has to be repeated, each with a time by which it had ended, in epoch seconds. */
+  uncheckedTasks: z.array(z.object({ upid: z.string(), endedBy: z.number() })).optional(),
   /**
    * The state of the teacher VM during a capture:
    * - `mustStart`: whether the VM was running and must be started again.

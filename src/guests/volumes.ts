@@ -1,7 +1,7 @@
 import { finalPhases, isTransient, type Advice, type StepContext, type StepRow } from '../jobs/index.ts';
 import { quoteShell } from '../lib/shell.ts';
 import { listGuestDisks } from '../proxmox/endpoints/storages.ts';
-import { getTaskLog } from '../proxmox/endpoints/tasks.ts';
+import { getTaskLog, hasSucceeded, type TaskStatus } from '../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../proxmox/errors.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import type { Database } from '../store/database.ts';
@@ -57,8 +57,8 @@ export function wasCreatedBy(
 const maxLogLines = 5000;
 
 /**
- * Finds the partial volumes that the step's last task, which must have ended, provably created. The step's guest must
- * still exist, so that no other guest can own a volume with its VMID.
+ * Finds the partial volumes that the step's last task, which must have ended, provably created. Unless the step's guest
+ * still exists, the caller must check that no other guest has had its VMID since (see `hasVmidBeenReused`).
  *
  * @throws {ProxmoxError} If the volumes or the task's log cannot be read.
  */
@@ -71,6 +71,23 @@ export async function findPartialVolumes(context: StepContext, step: StepRow): P
   const log = await getTaskLog(client, step.upid, { limit: maxLogLines, signal });
   const task = { target: write.node, startTime: parseUpid(step.upid).startTime, log };
   return volumes.filter((volume) => wasCreatedBy(volume, task));
+}
+
+/**
+ * Returns whether the tasks of a VMID show another guest after the one that was deleted first. A clone is logged under its
+ * source's VMID, but a guest that has come and gone has left a task that destroyed it or took it away. Without any
+ * deletion, the history is incomplete, and proves nothing.
+ */
+export function hasVmidBeenReused(
+  tasks: readonly Pick<TaskStatus, 'type' | 'startTime' | 'exitStatus'>[],
+): boolean {
+  const inOrder = tasks.toSorted((a, b) => a.startTime - b.startTime);
+  const deletion = inOrder.find((task) => task.type.endsWith('destroy') && hasSucceeded(task));
+  if (!deletion) return true;
+  const isLater = (task: (typeof tasks)[number]) =>
+    task.startTime > deletion.startTime ||
+    (task.startTime === deletion.startTime && /create|restore/.test(task.type));
+  return inOrder.some(isLater);
 }
 
 /** Sets `isProven` on the volumes that `findPartialVolumes` returned earlier and that have not been replaced since. */

@@ -23,8 +23,8 @@ const partialId = 'thin:vm-100-disk-0';
 const backup = { name: 'backup/vzdump-qemu-100.vma', content: 'backup' };
 
 /** Replicates a template until the migration of guest 100 has created its volume on pve2. */
-async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images', 'rootdir']) {
-  const world = buildWorld({ storage: 'data', nodes: 2, local: 1, shared: 0, foreign: [] });
+async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images', 'rootdir'], nodes = 2) {
+  const world = buildWorld({ storage: 'data', nodes, local: 1, shared: 0, foreign: [] });
   const [cluster] = world.clusters;
   assert(cluster);
   const disks = [{ key: type === 'qemu' ? 'scsi0' : 'rootfs', storage: 'thin', size: '2G', data: '2G' }];
@@ -39,6 +39,7 @@ async function openMigration(type: 'qemu' | 'lxc' = 'qemu', content = ['images',
   let creations = 0;
   const lab = await createTestEnvironment({
     world,
+    policy: { nodes: { include: ['pve1', 'pve2'] } },
     onRequest: ({ method, path }) => {
       if (method === 'POST' && path.endsWith('/qemu')) creations += 1;
       afterRequest();
@@ -223,6 +224,42 @@ describe('a rollback', () => {
     lab.when('held', { do: 'start-backup', node: 'pve2', msPerGuest: 60_000 });
     await lab.cancel();
     expect(lab.volumes()).toEqual([]);
+  });
+});
+
+describe('a copy that is cancelled while its target is off, and retried', () => {
+  async function cancelAndRetry(meanwhile: (createdAt: number) => ControlStepInput[]) {
+    // The third node keeps the quorum.
+    const lab = await openMigration('qemu', ['images'], 3);
+    const replicate = async () => {
+      await lab.drive(lab.replicator.request({ trigger: 'COMMAND', retry: true }));
+      await lab.finish();
+    };
+    await lab.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
+    await lab.cancel();
+    await replicate();
+    expect(lab.volumes()).toMatchObject([partial]);
+    await lab.control({ do: 'fault-off' });
+    await lab.drive(lab.clock.sleep(60_000));
+    for (const step of meanwhile(Math.floor(lab.clock.now() / 1000))) await lab.control(step);
+    await replicate();
+    return { ...lab, isLeft: lab.volumes().some(({ createdAt }) => createdAt === lab.createdAt) };
+  }
+
+  test('deletes its volume', async () => {
+    const lab = await cancelAndRetry(() => []);
+    expect([lab.isLeft, await lab.reported()]).toEqual([false, []]);
+  });
+
+  test('only reports the volume if another guest has had its VMID since', async () => {
+    const task = { node: 'pve2', type: 'qmdestroy', id: String(vmid), exitStatus: 'OK' };
+    const lab = await cancelAndRetry((time) => [
+      { do: 'add-task', task: { ...task, startTime: time, endTime: time } },
+    ]);
+    expect([lab.isLeft, await lab.reported()]).toMatchObject([
+      true,
+      [{ volume: partialId, isProven: false }],
+    ]);
   });
 });
 

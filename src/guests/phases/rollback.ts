@@ -23,7 +23,13 @@ import {
 } from '../tasks.ts';
 import { findUnreferencedVolumes, addLeftoverVolumes, markProven } from '../volumes.ts';
 import { recordDeletedTemplate } from './register.ts';
-import { isHolder, recordPartialVolumes, reportContainerVolumes, requestHolder } from './volume-holder.ts';
+import {
+  confirmPartialVolumes,
+  isHolder,
+  recordPartialVolumes,
+  reportContainerVolumes,
+  requestHolder,
+} from './volume-holder.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
@@ -48,9 +54,18 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
     await awaitLockRelease(context, step);
     return step;
   }
-  if (ownership === 'ABSENT') await deleteCopyRow(context, step);
-  const stepWithHolder = ownership === 'ABSENT' ? await requestHolder(context, step) : undefined;
-  if (stepWithHolder !== undefined) return stepWithHolder;
+  if (ownership !== 'ABSENT') return reportVolumes(context, step, result);
+  await deleteCopyRow(context, step);
+  const confirmed = await confirmPartialVolumes(context, step);
+  return (await requestHolder(context, confirmed)) ?? reportVolumes(context, confirmed, result);
+}
+
+/** Ends the rollback, and records the volumes that remain. */
+async function reportVolumes(
+  context: StepContext,
+  step: StepRow,
+  result: TaskResult | undefined,
+): Promise<StepRow> {
   const state = readCloneState(step);
   const error = result && !isSuccess(result) ? describeTaskFailure(result).message : state.partial?.error;
   const found = markProven(await findUnreferencedVolumes(context, step), state.partial?.volumes);
@@ -139,6 +154,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
       write: undefined,
       partial: undefined,
       proofError: undefined,
+      uncheckedTasks: undefined,
     };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
     const notBefore = new Date(now + delayMs);

@@ -15,38 +15,87 @@ import { toIncompleteName } from '../../inventory/lineage/incomplete-name.ts';
 import { markDescription, unknownGeneration } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { describeException, isInterruption, type StepContext, type StepRow } from '../../jobs/index.ts';
+import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
 import { createVm } from '../../proxmox/endpoints/guest-tasks.ts';
 import { listStorageDefinitions } from '../../proxmox/endpoints/storages.ts';
+import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { describeLineage } from '../clone-source.ts';
 import type { GuestInspection } from '../inspection.ts';
 import { readClassKey } from '../marked-class.ts';
 import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
+import { cloneSourceNodes } from '../tasks.ts';
 import {
   addLeftoverVolumes,
   findPartialVolumes,
   findUnreferencedVolumes,
+  hasVmidBeenReused,
   markProven,
   toUnusedDisks,
+  type ListedVolume,
 } from '../volumes.ts';
 
 /**
  * Adds the partial volumes that the step's task provably created to those of its earlier tasks. Call this before a retry
  * or a deletion overwrites the task's UPID in the step, because the proof needs the task's log. If the volumes or the log
- * cannot be read, records the error instead. A rollback then keeps the volumes, and reports them with that error.
+ * cannot be read, as while the target node is off, records the error, and the task for the next call. A rollback that
+ * ends without the proof keeps the volumes, and reports them with that error.
  */
 export async function recordPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
+  const state = readCloneState(step);
+  const { partial = { volumes: [], isRequested: false }, uncheckedTasks = [] } = state;
+  const isNew = step.upid !== null && uncheckedTasks.every(({ upid }) => upid !== step.upid);
+  const tasks = [...uncheckedTasks, ...(isNew ? [{ upid: step.upid ?? '', endedBy: Infinity }] : [])];
   const record = (change: Partial<CloneState>) =>
-    context.journal.writeStep(step, { parameters: formatCloneState({ ...readCloneState(step), ...change }) });
+    context.journal.writeStep(step, { parameters: formatCloneState({ ...state, ...change }) });
   try {
-    const found = await findPartialVolumes(context, step);
-    const earlier = readCloneState(step).partial?.volumes ?? [];
-    const volumes = [...earlier, ...found.map(({ node, volume, ctime }) => ({ node, volume, ctime }))];
-    return found.length === 0 ? step : await record({ partial: { volumes, isRequested: false } });
+    const found: ListedVolume[] = [];
+    for (const { upid, endedBy } of tasks) {
+      const created = await findPartialVolumes(context, { ...step, upid });
+      found.push(...created.filter(({ ctime = 0 }) => ctime <= endedBy));
+    }
+    if (found.length + uncheckedTasks.length === 0) return step;
+    const volumes = [
+      ...partial.volumes,
+      ...found.map(({ node, volume, ctime }) => ({ node, volume, ctime })),
+    ];
+    return await record({
+      partial: { volumes, isRequested: false },
+      uncheckedTasks: undefined,
+      proofError: undefined,
+    });
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    return record({ proofError: error.message });
+    const now = Math.ceil(context.clock.now() / 1000);
+    const unchecked = tasks.map(({ upid, endedBy }) => ({ upid, endedBy: Math.min(endedBy, now) }));
+    return record({ partial, uncheckedTasks: unchecked, proofError: error.message });
   }
+}
+
+/**
+ * Completes the proof for a step whose guest is gone, which may be days later. The volumes stop counting as proven if
+ * another guest has had the VMID meanwhile, because that guest may have used them.
+ */
+export async function confirmPartialVolumes(context: StepContext, step: StepRow): Promise<StepRow> {
+  if (readCloneState(step).partial?.isRequested !== false) return step;
+  const recorded = await recordPartialVolumes(context, { ...step, upid: null });
+  const state = readCloneState(recorded);
+  const volumes = state.partial?.volumes ?? [];
+  if (volumes.length === 0) return recorded;
+  const { client, signal } = context;
+  const filter = { source: 'all', vmid: requireVmid(step), signal } as const;
+  const since = Math.min(...volumes.map(({ ctime = 0 }) => ctime));
+  // A guest on a third node cannot have used these local volumes, so such a node need not answer.
+  const involved = [step.targetNode, ...cloneSourceNodes(step)];
+  const { nodes } = await listClusterResources(client, { signal });
+  const lists = nodes.map(({ node }) => {
+    const tasks = listNodeTasks(client, node, { ...filter, since });
+    return involved.includes(node) ? tasks : ignoreProxmoxError(tasks);
+  });
+  if (!hasVmidBeenReused((await Promise.all(lists)).flatMap((tasks) => tasks ?? []))) return recorded;
+  const proofError = `another guest may have had VMID ${step.vmid} since`;
+  const parameters = formatCloneState({ ...state, partial: undefined, proofError });
+  return context.journal.writeStep(recorded, { parameters });
 }
 
 /**

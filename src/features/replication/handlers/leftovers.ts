@@ -174,12 +174,14 @@ export function reopenStep(
     plan,
     request,
     offline,
+    nodes,
     storages = [],
   }: {
     runId: number;
     plan: Plan;
     request?: PlanRequest;
     offline?: ReadonlySet<string | null>;
+    nodes?: ClusterObservation['nodes'];
     storages?: ClusterObservation['storages'];
   },
 ): Reopening {
@@ -192,8 +194,12 @@ export function reopenStep(
   const ownership = classifyOwnership(inspection, step);
   // The step's guest is gone, so its VMID can be released. But if an earlier rollback has recorded partially copied
   // volumes, the step must be rolled back again, because nothing else deletes or reports those volumes.
-  if ((ownership === 'ABSENT' || ownership === 'FOREIGN') && !hasPartialVolumes(step))
-    return { step, change: { vmid: null }, active: false };
+  // That waits while their node is off, and is pointless once the node has left the cluster.
+  if (ownership === 'ABSENT' || ownership === 'FOREIGN') {
+    const hasLeft = nodes?.every(({ name }) => name !== step.targetNode);
+    if (hasLeft || !hasPartialVolumes(step)) return { step, change: { vmid: null }, active: false };
+    if (offline?.has(step.targetNode)) return { step, change: {}, active: false };
+  }
   const finished =
     ownership === 'OURS' &&
     inspection.state === 'present' &&
