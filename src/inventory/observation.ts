@@ -243,6 +243,8 @@ export interface ClusterObservation {
    * cluster while this failure is present.
    */
   guestsHidden?: Reason;
+  /** The storages that templates use, and that the account may not see. Their state is unknown. */
+  hiddenStorages?: readonly string[];
   /** Whether the cluster has quorum; undefined if the cluster status could not be read. */
   quorate?: boolean;
   /** Proxmox VE version of the responding node. */

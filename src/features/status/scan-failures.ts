@@ -2,6 +2,7 @@ import type { ProblemCode } from '../../domain/problem-codes.ts';
 import type { Problem } from '../../domain/problem.ts';
 import { reloadHint } from '../../domain/reload.ts';
 import { createRemedy, localStep, type Remedy } from '../../domain/remedy.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { createScanRemedy } from './causes.ts';
 import { addCause } from './explanations.ts';
 
@@ -13,6 +14,11 @@ export function createPinRemedy(clusterId: string, advice: string): Remedy {
     steps: [localStep('cluster', 'pin', clusterId, '--replace')],
   };
 }
+
+const hiddenResources: Partial<Record<ProblemCode, { name: string; privilege: string }>> = {
+  NO_GUESTS_VISIBLE: { name: 'templates', privilege: requiredTo.readGuests },
+  NO_STORAGES_VISIBLE: { name: 'storages', privilege: requiredTo.readStorages },
+};
 
 /** Says why a cluster's last scan failed, and what to do about it. */
 export function explainScanFailure(
@@ -48,8 +54,11 @@ export function explainScanFailure(
         scan,
       ],
     };
+  const hidden = code && hiddenResources[code];
   return {
-    summary: addCause(`The last scan of cluster ${clusterId} failed`, { code }),
+    summary: hidden
+      ? `The Proxmox account of cluster ${clusterId} lacks ${hidden.privilege}, so ${hidden.name} are shown as last scanned`
+      : addCause(`The last scan of cluster ${clusterId} failed`, { code }),
     remedies: [createRemedy('Find the cause and its fix', localStep('doctor', '--cluster', clusterId)), scan],
   };
 }

@@ -1,6 +1,8 @@
 import type { ClusterStatus, HubEventKind, Prisma } from '../../../prisma/types.ts';
 import { isCode } from '../../domain/problem-codes.ts';
+import type { Reason } from '../../domain/reason.ts';
 import { isInFuture } from '../../lib/clock.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import { toSingleLine } from '../../telemetry/printable.ts';
@@ -144,7 +146,34 @@ export function toNodeColumns(
   };
 }
 
-/** Saves new and changed storages. Storages that are no longer listed become disabled and inactive. */
+/** Returns whether missing privileges may explain why a scan does not list a storage. */
+function mayBeHidden(
+  name: string,
+  { storages, failure, guestsHidden, hiddenStorages = [] }: ClusterObservation,
+): boolean {
+  return (
+    hiddenStorages.includes(name) ||
+    guestsHidden !== undefined ||
+    (storages.length === 0 && failure !== undefined)
+  );
+}
+
+/** Names the privilege that hides storages which earlier scans have seen. An account may never have needed the others. */
+export async function findLostStorageAccess(
+  database: Database,
+  { clusterId, hiddenStorages }: ClusterObservation,
+): Promise<Reason | undefined> {
+  if (!hiddenStorages) return undefined;
+  const rows = await database.storage.findMany({
+    where: { clusterId, name: { in: [...hiddenStorages] }, enabled: true },
+  });
+  if (rows.length === 0) return undefined;
+  const paths = [...new Set(rows.map(({ name }) => `/storage/${name}`))].sort().join(', ');
+  const message = `Some storages are no longer visible to the Proxmox account on cluster ${clusterId}: the account does not have ${requiredTo.readStorages} on ${paths}`;
+  return { code: 'NO_STORAGES_VISIBLE', message };
+}
+
+/** Saves new and changed storages. Those that are no longer listed become disabled and inactive, unless they may be hidden. */
 export async function recordStorages(database: Database, observation: ClusterObservation): Promise<void> {
   const { clusterId, storages } = observation;
   const rows = new Map(
@@ -164,6 +193,7 @@ export async function recordStorages(database: Database, observation: ClusterObs
   const observed = new Map(storages.map((storage) => [formatMeasurementKey(storage), storage]));
   for (const [name, row] of rows) {
     const storage = observed.get(name);
+    if (!storage && mayBeHidden(row.name, observation)) continue;
     const data = findChangedColumns(
       row,
       storage ? toStorageColumns(storage) : { active: false, enabled: false },

@@ -88,7 +88,23 @@ export async function checkTemplateVolumes(
       async (template) => checkStorages(template, listed, storageNodes) ?? checkTemplate(template, check),
     ),
   );
-  return { ...observation, templates };
+  const unseen = new Set(unlisted.map(({ storage }) => storage))
+    .difference(new Set(observation.storages.map(({ name }) => name)))
+    .values()
+    .filter((name) => storageNodes?.get(name)?.length !== 0);
+  const hiddenStorages = await selectHiddenStorages([...unseen], options);
+  return { ...observation, templates, ...(hiddenStorages.length > 0 && { hiddenStorages }) };
+}
+
+/** Proxmox omits a storage that the account may not audit, just as it omits a disabled one (`GET /cluster/resources`). */
+async function selectHiddenStorages(
+  names: readonly string[],
+  { client, signal }: VolumeOptions,
+): Promise<string[]> {
+  const held = await Promise.all(
+    names.map((name) => ignoreProxmoxError(readPrivileges(client, [`/storage/${name}`], signal))),
+  );
+  return names.filter((_name, index) => held[index]?.has(requiredTo.readStorages) === false);
 }
 
 /**
