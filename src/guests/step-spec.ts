@@ -55,6 +55,8 @@ export interface RemoveStepSpec {
   node: string;
   /** The source VMID expected in the guest's lineage marker, or 0 to accept any source. */
   sourceVmid: number;
+  /** See `findLostSourceName`. */
+  lostSourceName?: string;
   name: string;
   classId?: number;
   recipe: RemoveOptionsInput;
@@ -79,7 +81,7 @@ export type StepSpec = CloneStepSpec | RemoveStepSpec | UpdateStepSpec;
 
 export interface RemovalTarget
   extends
-    Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,
+    Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid' | 'lostSourceName'>,
     Pick<RemoveOptionsInput, 'original' | 'cause' | 'detail'> {
   /** The token that the guest's lineage marker must contain. */
   markerToken?: string;
@@ -88,7 +90,18 @@ export interface RemovalTarget
 
 /** Builds the spec of a step that removes a replica or the original template of a retired version. */
 export function toRemoveStepSpec(
-  { guestKind, vmid, node, name, sourceVmid, markerToken, original, cause, detail }: RemovalTarget,
+  {
+    guestKind,
+    vmid,
+    node,
+    name,
+    sourceVmid,
+    lostSourceName,
+    markerToken,
+    original,
+    cause,
+    detail,
+  }: RemovalTarget,
   token: string,
   recipe: RemoveOptionsInput = {},
 ): RemoveStepSpec {
@@ -100,6 +113,7 @@ export function toRemoveStepSpec(
     node,
     name,
     sourceVmid,
+    lostSourceName,
     recipe: { ...recipe, markerToken, original, cause, detail },
   };
 }

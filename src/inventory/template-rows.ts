@@ -88,3 +88,12 @@ export const releasedBaseColumns = {
   sourceGeneration: null,
   buildId: null,
 } as const;
+
+/** Detaches the recorded changes from rows that are taken over by an unrelated template with the same VMID. */
+export async function unlinkHistory(
+  database: Pick<Database, 'templateChange'>,
+  ids: readonly number[],
+): Promise<void> {
+  for (const templateId of ids)
+    await database.templateChange.updateMany({ where: { templateId }, data: { templateId: null } });
+}

@@ -82,3 +82,4 @@ export {
   type Advice,
 } from './step-state.ts';
 export { runIdempotent, submitRun, type NewStep, type StepData } from './submission.ts';
+export { readMovedSteps, reopenSteps } from './moved-steps.ts';

@@ -1,6 +1,7 @@
 import { JobError } from './errors.ts';
 import type { Engine, StepHandler } from './handlers.ts';
 import type { StepChange } from './journal.ts';
+import { reopenSteps } from './moved-steps.ts';
 import type { ManualTrigger, RunRow, StepRow } from './rows.ts';
 import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { updateRollbackState } from './step-state.ts';
@@ -67,10 +68,11 @@ async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger):
     const createdAt = new Date(engine.clock.now());
     const data = { kind, clusterId, classId, request, createdAt, trigger, ...counts } as const;
     const created = await database.replicationRun.create({ data });
-    for (const step of steps) {
-      const change = { runId: created.id, ...resetStep(step, engine.handlers.steps[step.kind]) };
-      await database.replicationStep.update({ where: { id: step.id }, data: change });
-    }
+    const changes = steps.map((step) => ({
+      step,
+      change: { runId: created.id, ...resetStep(step, engine.handlers.steps[step.kind]) },
+    }));
+    await reopenSteps(database, changes);
     return [created.id];
   });
   const newRun = await getRun(engine, newId);

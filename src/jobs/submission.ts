@@ -5,6 +5,7 @@ import type { Database } from '../store/database.ts';
 import { validateIdempotencyKey, findIdempotentResult, saveIdempotentResult } from '../store/idempotency.ts';
 import { JobError } from './errors.ts';
 import type { Engine } from './handlers.ts';
+import { reopenSteps } from './moved-steps.ts';
 import { sumSteps } from './progress.ts';
 import type { RunKind, RunRow, RunTrigger } from './rows.ts';
 import { announceRuns, getCluster, type JobRuntime } from './runtime.ts';
@@ -73,15 +74,15 @@ async function adoptForRollback(
       vmid: { not: null },
     },
   });
-  for (const step of leftovers.filter(({ kind }) => handlers.steps[kind].createsGuest)) {
-    const parameters = updateRollbackState(step, { verdict: 'CANCEL', rounds: 0 });
-    const reset = { attempts: 0, notBefore: null, upid: null, finishedAt: null } as const;
-    await database.replicationStep.update({
-      where: { id: step.id },
-      // A rollback copies no data.
-      data: { runId, phase: 'ROLLING_BACK', parameters, bytesTotal: 0n, bytesDone: 0n, ...reset },
+  // A rollback copies no data.
+  const reset = { attempts: 0, notBefore: null, upid: null, finishedAt: null, bytesTotal: 0n, bytesDone: 0n };
+  const changes = leftovers
+    .filter(({ kind }) => handlers.steps[kind].createsGuest)
+    .map((step) => {
+      const parameters = updateRollbackState(step, { verdict: 'CANCEL', rounds: 0 });
+      return { step, change: { ...reset, runId, phase: 'ROLLING_BACK' as const, parameters } };
     });
-  }
+  await reopenSteps(database, changes);
 }
 
 /** Rejects steps that already exist, for example because two servers submitted them concurrently. */

@@ -44,6 +44,7 @@ const run: RunRow = {
   advancedAt: null,
   requeuedAt: null,
   retryRunId: null,
+  movedSteps: null,
   errorCode: null,
   errorMessage: null,
   cancelRequestedAt: null,

@@ -12,7 +12,7 @@ import {
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
 import { findLastCopies } from '../../inventory/images.ts';
-import { readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { findLostSourceName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -415,5 +415,13 @@ function toRequestedRemoval(
     ).suggest('template-hub class delete');
   }
   const { node, proxmoxName: name, kind } = row;
-  return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
+  return {
+    vmid,
+    node,
+    name,
+    sourceVmid,
+    lostSourceName: findLostSourceName(row),
+    guestKind: fromRowKind(kind),
+    cause: 'REQUESTED',
+  };
 }

@@ -1,5 +1,6 @@
 /** Derives a run's title, such as `windows-11 to 7 nodes`, from its steps. */
 import type { Prisma, ReplicationStep } from '../../../prisma/types.ts';
+import { readMovedSteps } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
 
 /**
@@ -40,37 +41,66 @@ function describeTargets(work: readonly RunWork[]): string {
   return [...own, ...(work.some(({ usesLink }) => usesLink) ? ['linked clusters'] : [])].join(' and ');
 }
 
-/** Reads the titles of runs by run ID. Omits the runs that have none. */
-export async function readRunTitles(store: Store, runIds: readonly number[]): Promise<Map<number, string>> {
-  const where: Prisma.ReplicationStepWhereInput = {
-    runId: { in: [...new Set(runIds)] },
-    kind: { in: titledKinds.flat() },
-    // Of the work for classes, only the upkeep of their bases counts. A class's own run is named after its kind.
-    OR: [{ classId: null }, { kind: { not: 'REMOVE' }, run: { classId: null } }],
-  };
-  // Aggregate in the database, because a run can have thousands of steps and its title is sent with every progress
-  // event.
+const whereTitled: Prisma.ReplicationStepWhereInput = {
+  kind: { in: titledKinds.flat() },
+  // Of the work for classes, only the upkeep of their bases counts. A class's own run is named after its kind.
+  OR: [{ classId: null }, { kind: { not: 'REMOVE' }, run: { classId: null } }],
+};
+
+/** Aggregates steps in the database, because a run can have thousands, and its title is sent with every progress event. */
+async function summarizeSteps({ prisma }: Store, selection: Prisma.ReplicationStepWhereInput) {
+  const where = { ...selection, ...whereTitled };
   const [sources, targets] = await Promise.all([
-    store.prisma.replicationStep.groupBy({
-      by: ['runId', 'kind', 'clusterId', 'sourceVmid'],
+    prisma.replicationStep.groupBy({
+      by: ['runId', 'kind', 'clusterId', 'sourceVmid', 'lostSourceName'],
       where,
       _min: { name: true, createdAt: true, sourceGeneration: true },
     }),
-    store.prisma.replicationStep.groupBy({ by: ['runId', 'kind', 'targetNode', 'remoteClusterId'], where }),
+    prisma.replicationStep.groupBy({ by: ['runId', 'kind', 'targetNode', 'remoteClusterId'], where }),
   ]);
+  return { sources, targets };
+}
+
+/** Summarizes the steps of some runs, including those that later runs have taken over. */
+async function summarizeRuns(store: Store, runIds: number[]): ReturnType<typeof summarizeSteps> {
+  const { sources, targets } = await summarizeSteps(store, { runId: { in: runIds } });
+  const retried = await store.prisma.replicationRun.findMany({
+    where: { id: { in: runIds }, movedSteps: { not: null } },
+    select: { id: true, movedSteps: true },
+  });
+  for (const { id: runId, ...run } of retried) {
+    const moved = await summarizeSteps(store, { id: { in: readMovedSteps(run).map(({ id }) => id) } });
+    sources.push(...moved.sources.map((row) => ({ ...row, runId })));
+    targets.push(...moved.targets.map((row) => ({ ...row, runId })));
+  }
+  return { sources, targets };
+}
+
+/** Reads the titles of runs by run ID. Omits the runs that have none. */
+export async function readRunTitles(store: Store, runIds: readonly number[]): Promise<Map<number, string>> {
+  const { sources, targets } = await summarizeRuns(store, [...new Set(runIds)]);
   const originals = await store.prisma.template.findMany({
     where: {
       clusterId: { in: [...new Set(sources.map(({ clusterId }) => clusterId))] },
       vmid: { in: [...new Set(sources.map(({ sourceVmid }) => sourceVmid))] },
     },
-    select: { clusterId: true, vmid: true, name: true, createdAt: true, generation: true },
+    select: {
+      clusterId: true,
+      vmid: true,
+      name: true,
+      createdAt: true,
+      discoveredAt: true,
+      generation: true,
+    },
   });
   const byVmid = Map.groupBy(originals, ({ vmid }) => vmid);
-  const findName = ({ clusterId, sourceVmid, _min: step }: (typeof sources)[number]) => {
-    // VMIDs are reused. A template is the step's source only if it was recorded before the step was created, and
+  const findName = ({ clusterId, sourceVmid, lostSourceName, _min: step }: (typeof sources)[number]) => {
+    if (lostSourceName !== null) return lostSourceName;
+    // VMIDs are reused. A template is the step's source only if it was discovered before the step was created, and
     // has the generation that the step expected.
-    const existed = ({ createdAt, generation }: (typeof originals)[number]) =>
-      Number(createdAt) <= Number(step.createdAt) && (step.sourceGeneration ?? generation) === generation;
+    const existed = ({ createdAt, discoveredAt, generation }: (typeof originals)[number]) =>
+      Number(discoveredAt ?? createdAt) <= Number(step.createdAt) &&
+      (step.sourceGeneration ?? generation) === generation;
     const original = byVmid.get(sourceVmid)?.findLast((row) => row.clusterId === clusterId && existed(row));
     return original?.name ?? step.name ?? String(sourceVmid);
   };

@@ -14,6 +14,7 @@ import { readPendingApprovals } from './approvals.ts';
 import { createRunRemedy, createScanRemedy, identifyCause, markDestructive } from './causes.ts';
 import { readClassFailures } from './class-failures.ts';
 import { addCause, refusedTagFix, requireFix, suggestFix } from './explanations.ts';
+import { readFailedRemovals } from './failed-removals.ts';
 import { readFirstScans } from './hub.ts';
 import { describeInUse } from './in-use.ts';
 import { describeOfflineNode } from './offline-nodes.ts';
@@ -360,6 +361,7 @@ export const operationTopic: Topic = {
     readFamilyProblems,
     readTagFailures,
     readFailedRuns,
+    readFailedRemovals,
     readClassProblems,
     readLeftoverGuests,
     readRecoveryLeftovers,

@@ -6,7 +6,7 @@ import { formatProfile, readProfile } from '../../inventory/lineage/profile.ts';
 import { describeLinkedOriginal, readLinkedOriginals, toLinkCopy } from '../../inventory/link-originals.ts';
 import { unreplacedColumns } from '../../inventory/previous-images.ts';
 import { toStampColumns } from '../../inventory/stamps/stamp.ts';
-import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
+import { readClusterAddress, unlinkHistory, type TemplateRow } from '../../inventory/template-rows.ts';
 import {
   formatAdvice,
   type Advice,
@@ -217,6 +217,7 @@ async function saveTemplate(
     reopenedAt: null,
   } as const;
   const known = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  if (known?.state === 'MISSING' && known.name !== name) await unlinkHistory(database, [known.id]);
   const template = known
     ? await database.template.update({ where: { id: known.id }, data })
     : await database.template.create({

@@ -37,6 +37,16 @@ export function readLostProfile(replica: ProfileRow): TemplateProfile {
   return parseProfile(replica.sourceProfile) ?? { ...readProfile(replica), name, isEstimate: true };
 }
 
+/** Returns the name of a replica's original if that was deleted or replaced, so that its VMID no longer identifies it. */
+export function findLostSourceName(
+  replica: ProfileRow & Pick<TemplateRow, 'state' | 'isReplica'>,
+): string | undefined {
+  if (!replica.isReplica || replica.state === 'PRESENT') return undefined;
+  return replica.state === 'OUTDATED'
+    ? parseProfile(replica.sourceProfile)?.name
+    : readLostProfile(replica).name;
+}
+
 /**
  * Points the replicas of each lost original at the replica that replaced it, and flags their markers for
  * rewriting. `templates` must contain only proven markers.

@@ -12,9 +12,10 @@ import { losesBase, recordLostBase } from '../lost-bases.ts';
 import { mergeMeasurements } from '../measurements.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { recordRevocations } from '../revocations.ts';
-import { readTemplateRows, type TemplateRow } from '../template-rows.ts';
+import { unlinkHistory, readTemplateRows, type TemplateRow } from '../template-rows.ts';
 import {
   resetNodeStates,
+  findLostStorageAccess,
   recordCluster,
   recordNodes,
   recordStorages,
@@ -38,7 +39,7 @@ interface RecordOptions extends RecordedCluster {
 
 export interface RecordedChange {
   kind: ChangeKind;
-  templateId: number;
+  templateId: number | null;
   vmid: number;
 }
 
@@ -71,8 +72,9 @@ export async function recordObservation(
   });
   const measures = mergeMeasurements(before?.measures ?? {}, observation);
   const recording = { ...cluster, measures, lastScan: before?.lastScanStartedAt };
+  const failure = observation.failure ?? (await findLostStorageAccess(store.prisma, observation));
   const { linkTargets, ...recorded } = await store.transaction(async (database) => {
-    const clusterResult = await recordCluster(database, observation, recording);
+    const clusterResult = await recordCluster(database, { ...observation, failure }, recording);
     if (!clusterResult) return { ...emptyResult, isRecorded: false };
     const parts = reachable ? await recordResources(database, observation, cluster) : emptyResult;
     if (!reachable) await resetNodeStates(database, clusterId);
@@ -129,9 +131,16 @@ async function recordResources(
     await database.pendingRemoval.deleteMany({
       where: { clusterId: observation.clusterId, vmid: { in: [...vmids] } },
     });
+  // A row whose VMID was reused describes the new template, so the history of the old one must not lead to it.
+  const reused = diff.changes.flatMap(({ kind, rowId }) => (kind === 'DISCOVERED' ? (rowId ?? []) : []));
+  await unlinkHistory(database, reused);
   const changes = diff.changes.flatMap(({ rowId, ...change }) => {
     const templateId = rowId ?? created.get(change.vmid);
-    return templateId === undefined ? [] : [{ ...change, templateId }];
+    if (templateId === undefined) return [];
+    return {
+      ...change,
+      templateId: change.kind === 'MISSING' && reused.includes(templateId) ? null : templateId,
+    };
   });
   const { clusterId, at } = observation;
   for (const batch of chunk(changes))

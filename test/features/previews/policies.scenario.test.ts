@@ -46,7 +46,7 @@ test('the preview names the deletion of the last copies, and saves nothing', asy
 test('a pool, storage or exclusion that cannot work is a warning', async () => {
   const lab = await openScenario('one-template');
   await lab.admin('POST', '/pools', { poolid: 'templates' });
-  await lab.hub('cluster', 'scan');
+  await lab.hub('scan');
   const warn = (...changes: string[]) =>
     runHub(lab, 'replicate', 'policy', 'set', 'lab', ...changes, '--dry-run');
 

@@ -82,7 +82,7 @@ function RunDetails({ run }: { run: RunView }) {
       </Card>
       <StepTimeline run={run} steps={run.steps} />
       <Card title="Steps">
-        {run.steps.length > 0 ? <StepTable steps={run.steps} /> : <p>{explainNoSteps(run)}</p>}
+        {run.steps.length > 0 ? <StepTable steps={run.steps} runId={run.id} /> : <p>{explainNoSteps(run)}</p>}
       </Card>
     </>
   );

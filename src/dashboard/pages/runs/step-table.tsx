@@ -13,34 +13,41 @@ import { pluralize } from '../../texts/format.ts';
 import { findRoute, rankStep } from './run-model.ts';
 
 const detailDocument = graphql(`
-  query StepDetail($id: ID!) {
-    node(id: $id) {
-      ... on ReplicationStep {
+  query StepDetail($runId: ID!) {
+    replicationRun(id: $runId) {
+      steps {
+        id
         errorDetail
       }
     }
   }
 `);
 
+interface StepProps {
+  readonly step: StepRow;
+  /** A step that was retried has ended differently in each of its runs. */
+  readonly runId: string;
+}
+
 /** Shows the last error of a step. The full Proxmox output is loaded when the user expands it. */
-function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
+function StepError({ step: { id, errorMessage, phase }, runId }: StepProps) {
   const [isOpen, setOpen] = useState(false);
   if (errorMessage === null) return null;
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary>{phase === 'FAILED' ? 'Error details' : errorMessage}</summary>
       {isOpen && phase === 'FAILED' && <p class="notice bad">{errorMessage}</p>}
-      {isOpen && <ErrorDetail id={id} />}
+      {isOpen && <ErrorDetail id={id} runId={runId} />}
     </details>
   );
 }
 
-function ErrorDetail({ id }: { id: string }) {
-  const result = useQuery(detailDocument, { id }, { kinds: [] });
+function ErrorDetail({ id, runId }: { id: string; runId: string }) {
+  const result = useQuery(detailDocument, { runId }, { kinds: [] });
   return (
     <QueryResult result={result}>
-      {({ node }) => {
-        const detail = node && 'errorDetail' in node ? node.errorDetail : null;
+      {({ replicationRun: run }) => {
+        const detail = run?.steps.find((step) => step.id === id)?.errorDetail ?? null;
         return detail === null ? <p>Proxmox returned no further details.</p> : <Snippet text={detail} />;
       }}
     </QueryResult>
@@ -78,7 +85,7 @@ function formatRoute(step: StepRow): string {
 }
 
 /** Lists the steps of a run with their progress and errors. */
-export function StepTable({ steps }: { steps: readonly StepRow[] }) {
+export function StepTable({ steps, runId }: { steps: readonly StepRow[]; runId: string }) {
   // Building the row model of a large run in the page's first task would block the page.
   const count = useIncrementalCount(steps.length, initialRows);
   const rows = steps.toSorted((a, b) => rankStep(a) - rankStep(b)).slice(0, count);
@@ -108,7 +115,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
             </span>
           ),
         },
-        { name: 'State', value: rankStep, render: (step) => <StepState step={step} /> },
+        { name: 'State', value: rankStep, render: (step) => <StepState step={step} runId={runId} /> },
         durationColumn,
       ]}
     />
@@ -116,7 +123,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
 }
 
 /** Renders the state of a step. Memoized because deploying a class can take hundreds of steps. */
-const StepState = memo(function StepState({ step }: { step: StepRow }) {
+const StepState = memo(function StepState({ step, runId }: StepProps) {
   const { id, phase, attempts, notBefore, finishedAt, upid, bytesTotal } = step;
   // Progress resets with each attempt.
   const percent = useMonotonicPercent(`${id} ${attempts}`, step.percent);
@@ -137,7 +144,7 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
       )}
       {attempts > 0 && <small>{pluralize(attempts, 'failed attempt')}</small>}
       {step.removalDetail !== null && <small>{step.removalDetail}</small>}
-      <StepError step={step} />
+      <StepError step={step} runId={runId} />
       {upid !== null && (
         <details>
           <summary>Proxmox task</summary>

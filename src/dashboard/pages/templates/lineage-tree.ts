@@ -22,6 +22,7 @@ export const lineageFields = graphql(`
     isBaseCopy
     sourceVmid
     sourceClusterId
+    buildId
     class {
       databaseId
       name
@@ -60,6 +61,17 @@ export function listAbsentSources(rows: readonly LineageRow[], requested: readon
 /** An orphaned replica has lost its original, so a template that has that VMID now is unrelated. */
 function isOrphan(row: LineageRow): boolean {
   return row.state === 'ORPHANED' && getTemplateRole(row) === 'replica';
+}
+
+/** Omits the rows that share only a VMID with a template: a deleted original's on one side, its successor's on the other. */
+export function selectRelatives(rows: readonly LineageRow[], template: LineageRow): LineageRow[] {
+  const isLost = (row: LineageRow) => isOrphan(row) || row.state === 'MISSING';
+  return rows.filter((row) => {
+    if (!isOrphan(row) && !isOrphan(template)) return true;
+    // Imported rows have no build ID.
+    if (row.buildId === null || template.buildId === null) return isLost(row) && isLost(template);
+    return row.buildId === template.buildId;
+  });
 }
 
 /** Arranges related templates as trees. A link copy is a root if its source is not among the rows. */

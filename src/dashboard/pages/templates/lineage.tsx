@@ -10,6 +10,7 @@ import {
   buildLineage,
   lineageFields,
   listAbsentSources,
+  selectRelatives,
   type Branch,
   type LineageRow,
   type Source,
@@ -62,7 +63,7 @@ async function fetchLineage(first: Source, buildId: string | null) {
 }
 
 /** Shows the original of a template with its link copies, replicas and classes. */
-export function Lineage({ template }: { template: LineageRow & { buildId: string | null } }) {
+export function Lineage({ template }: { template: LineageRow }) {
   const { id, clusterId, vmid, buildId, sourceVmid, sourceClusterId } = template;
   // Outdated and imported replicas do not have the build ID of their original.
   const source = { clusterId, vmid: sourceClusterId === null ? (sourceVmid ?? vmid) : vmid };
@@ -80,7 +81,11 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
             {!isComplete && (
               <p class="notice">Only the first {rows.length} templates and replicas are shown.</p>
             )}
-            <ul>{buildLineage(rows).map((branch) => renderBranch(branch, id, clusterNames))}</ul>
+            <ul>
+              {buildLineage(selectRelatives(rows, template)).map((branch) =>
+                renderBranch(branch, id, clusterNames),
+              )}
+            </ul>
           </>
         )}
       </QueryResult>

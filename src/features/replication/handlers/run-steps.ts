@@ -8,7 +8,14 @@ import {
 } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
-import { guardClient, guardStore, updateRunTotals, type RunRow, type StepData } from '../../../jobs/index.ts';
+import {
+  reopenSteps,
+  guardClient,
+  guardStore,
+  updateRunTotals,
+  type RunRow,
+  type StepData,
+} from '../../../jobs/index.ts';
 import { createToken } from '../../../lib/token.ts';
 import { chunk } from '../../../store/chunk.ts';
 import {
@@ -64,6 +71,7 @@ export async function reopenLeftoverSteps(
     plan,
     request: readManualRequest(run),
     offline: listOfflineNodes(observation),
+    nodes: observation.nodes,
     storages: observation.storages,
   };
   return (await findLeftoverSteps(context)).map((leftover) => reopenStep(leftover, facts));
@@ -167,8 +175,7 @@ export async function writePlannedRun(
   const clusterId = cluster.id;
   const rows = specs.map((spec) => toRow(spec, { runId: run.id, clusterId, now: engine.clock.now() }));
   await journal.transaction(async (database) => {
-    for (const { step, change } of reopened)
-      await database.replicationStep.update({ where: { id: step.id }, data: change });
+    await reopenSteps(database, reopened);
     // Step tokens are unique, so a step that adopts a guest must replace the step that created the guest.
     const tokens = rows.map(({ token }) => token);
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });

@@ -4,6 +4,7 @@ import { getTemplateRole } from '../../../domain/template-role.ts';
 import { describeDependentCopies } from '../../../guests/index.ts';
 import { getProxmoxName } from '../../../inventory/assigned-name.ts';
 import { isExposed } from '../../../inventory/exposure.ts';
+import { findLostSourceName } from '../../../inventory/lineage/adoption.ts';
 import { isRebuiltSince } from '../../../inventory/lineage/base-copy-states.ts';
 import { hasExpired } from '../../../inventory/previous-images.ts';
 import { isInScope, isUpToDate, listReplacingOriginals } from '../../placements/index.ts';
@@ -188,6 +189,7 @@ function describeCopyRemoval(copy: PlanTemplate, requestedVmid: number, context:
     node,
     name: getProxmoxName(copy),
     sourceVmid,
+    lostSourceName: findLostSourceName(copy),
     markerToken,
   } as const;
 }

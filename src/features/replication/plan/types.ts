@@ -128,6 +128,7 @@ export interface PlannedRemoval {
   name: string;
   /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
+  lostSourceName?: string;
   /** The token expected in the replica's lineage marker. A mismatch means that the VMID was reused. */
   markerToken?: string | undefined;
   cause: 'REPLACED' | 'ORPHANED' | 'EXPIRED' | 'RETIRED' | 'RETIRED_ORIGINAL';

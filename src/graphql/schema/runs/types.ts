@@ -1,5 +1,6 @@
 import type { Prisma } from '../../../../prisma/types.ts';
 import { readRemoveOptions } from '../../../guests/index.ts';
+import { readMovedSteps } from '../../../jobs/index.ts';
 import { parseId, parseRowId } from '../../ids.ts';
 import { newestFirst, pageComplexity, readFirst, resolvePage } from '../../reads/pagination.ts';
 import { builder } from '../builder.ts';
@@ -16,7 +17,7 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     description:
       'Global ID of the run. Pass this ID to the `node` or `replicationRun` field to look up the run.',
   },
-  select: { id: true },
+  select: { id: true, movedSteps: true },
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
@@ -77,12 +78,22 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     steps: t.prismaField({
       type: ['ReplicationStep'],
       args: { first: t.arg.int({ description: 'Maximum number of steps. Defaults to all.' }) },
-      description: "The run's steps, one per guest.",
-      resolve: (query, { id }, args, { loaders }) =>
-        loaders.stepList.load({
-          parent: { runId: id },
-          query: { ...query, orderBy: { id: 'asc' }, take: readFirst(args) },
-        }),
+      description:
+        "The run's steps, one per guest. A step that a later run has taken over is shown as it ended in this one.",
+      resolve: async (query, run, args, { loaders }) => {
+        const take = readFirst(args);
+        const own = await loaders.stepList.load({
+          parent: { runId: run.id },
+          query: { ...query, orderBy: { id: 'asc' }, take },
+        });
+        const moved = await Promise.all(
+          readMovedSteps(run).map(async (ending) => {
+            const step = await loaders.steps.load({ id: ending.id, query });
+            return step ? { ...step, ...ending, waitingFor: null, bytesPerSecond: null } : [];
+          }),
+        );
+        return [...own, ...moved.flat()].sort((a, b) => a.id - b.id).slice(0, take);
+      },
     }),
   }),
 });
@@ -202,7 +213,7 @@ export const ReplicationStepRef = builder.prismaNode('ReplicationStep', {
       nullable: true,
       description: 'When execution finished.',
     }),
-    run: t.relation('run', { description: 'The run that contains the step.' }),
+    run: t.relation('run', { description: 'The last run that has worked on the step.' }),
   }),
 });
 

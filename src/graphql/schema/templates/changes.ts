@@ -47,7 +47,8 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
     }),
     template: t.relation('template', {
       nullable: true,
-      description: 'The template that changed. Null if its record has been deleted from the database.',
+      description:
+        'The template that changed. Null if its record was deleted, or another template has taken its VMID.',
     }),
   }),
 });
@@ -127,12 +128,20 @@ builder.prismaObjectField('Template', 'changes', (t) =>
   }),
 );
 
-async function loadSteps({ clusterId, vmid: sourceVmid, createdAt }: Template, { loaders }: GraphqlContext) {
+async function loadSteps(template: Template, { loaders }: GraphqlContext) {
+  const { id: templateId, clusterId, vmid: sourceVmid, name, createdAt } = template;
   if (clusterId === null) return [];
-  const query = { where: { phase: 'DONE' }, select: { runId: true, vmid: true, finishedAt: true } } as const;
-  const steps = await loaders.stepList.load({ parent: { clusterId, sourceVmid }, query });
-  // Older steps copied an earlier template with this VMID.
-  return steps.filter(({ finishedAt }) => finishedAt !== null && finishedAt >= createdAt);
+  const select = { runId: true, vmid: true, finishedAt: true, lostSourceName: true } as const;
+  const [steps, discoveries] = await Promise.all([
+    loaders.stepList.load({ parent: { clusterId, sourceVmid }, query: { where: { phase: 'DONE' }, select } }),
+    loaders.changeList.load({
+      parent: { templateId },
+      query: { where: { kind: 'DISCOVERED' }, select: { at: true } },
+    }),
+  ]);
+  // The other steps concern an earlier template with this VMID, which may have had the same row.
+  const since = Math.max(Number(createdAt), ...discoveries.map(({ at }) => Number(at)));
+  return steps.filter((step) => Number(step.finishedAt) >= since && (step.lostSourceName ?? name) === name);
 }
 
 /** Loads the replicas, class bases and link copies of a template, including deleted ones. */

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   buildLineage,
   listAbsentSources,
+  selectRelatives,
   type LineageRow,
 } from '../../../../src/dashboard/pages/templates/lineage-tree.ts';
 
@@ -22,6 +23,7 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
     isBaseCopy: false,
     sourceVmid: null,
     sourceClusterId: null,
+    buildId: null,
     class: null,
     ...overrides,
   };
@@ -84,4 +86,14 @@ describe('buildLineage', () => {
     ]);
     expect(roots).toMatchObject([{ linkCopies: [{ linkCopies: [] }] }]);
   });
+});
+
+it('a deleted original and the next template with its VMID are not relatives', () => {
+  const copy = { isReplica: true, sourceVmid: 109 };
+  const orphan = createRow('lab', 100, { ...copy, state: 'ORPHANED', buildId: 'git' });
+  const successor = createRow('lab', 109, { buildId: 'jenkins' });
+  const outdated = createRow('lab', 101, { ...copy, state: 'OUTDATED', buildId: 'earlier jenkins' });
+  const rows = [orphan, successor, outdated];
+  expect(selectRelatives(rows, successor)).toEqual([successor, outdated]);
+  expect(selectRelatives(rows, orphan)).toEqual([orphan]);
 });

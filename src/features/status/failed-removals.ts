@@ -1,0 +1,54 @@
+import { createProblem } from '../../domain/problem.ts';
+import { createRemedy, mutationStep } from '../../domain/remedy.ts';
+import { markDestructive } from './causes.ts';
+import { addCause, requireFix } from './explanations.ts';
+import type { ProblemSource } from './problem.ts';
+import { quoteProxmox } from './proxmox-errors.ts';
+
+/** Reports each requested removal that has failed, for as long as one of its replicas remains. A retry takes its steps. */
+export const readFailedRemovals: ProblemSource = async ({ prisma }, clusterIds) => {
+  const steps = await prisma.replicationStep.findMany({
+    where: { clusterId: { in: clusterIds }, phase: 'FAILED', run: { kind: 'REMOVAL', status: 'FINISHED' } },
+    orderBy: { id: 'asc' },
+  });
+  if (steps.length === 0) return [];
+  const replicas = await prisma.template.findMany({
+    where: {
+      clusterId: { in: clusterIds },
+      vmid: { in: steps.flatMap(({ vmid }) => vmid ?? []) },
+      state: { not: 'MISSING' },
+    },
+  });
+  const remaining = replicas.flatMap((row) => {
+    // A template that was discovered after the request only has the same VMID.
+    const step = steps.findLast(
+      ({ clusterId, vmid, createdAt }) =>
+        clusterId === row.clusterId && vmid === row.vmid && (row.discoveredAt ?? row.createdAt) <= createdAt,
+    );
+    return step ?? [];
+  });
+  return [...Map.groupBy(remaining, ({ runId }) => runId)].flatMap(([runId, failed]) => {
+    const [first] = failed;
+    if (!first) return [];
+    const { clusterId, errorCode: code, errorMessage } = first;
+    const subject = failed.length === 1 ? `${first.name} (${first.vmid})` : `${failed.length} replicas`;
+    const statement = `Run ${runId} could not remove ${subject}`;
+    const retry = createRemedy('Retry', mutationStep('retryReplicationRun', { id: String(runId) }));
+    const remedy = markDestructive(retry, 'This deletes the templates that the run was to remove');
+    return createProblem(
+      { clusterId, nodes: [...new Set(failed.map(({ targetNode }) => targetNode))].sort() },
+      {
+        kind: 'FAILED',
+        code: 'RUN_FAILED',
+        severity: 'WARNING',
+        subject: 'removals',
+        discriminator: runId,
+        title: 'Removal failed',
+        summary: addCause(statement, { code }),
+        proxmoxError: quoteProxmox(errorMessage),
+        message: errorMessage === null ? statement : `${statement}: ${errorMessage}`,
+        remedies: [requireFix(remedy, { code }, clusterId)],
+      },
+    );
+  });
+};
