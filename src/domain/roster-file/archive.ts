@@ -14,6 +14,8 @@ const maxParts = 2000;
 const maxElements = 750_000;
 /** Each `<col>` element can become an object for each of a sheet's 16,384 columns. */
 const maxColumnRanges = 3000;
+/** The number of rows of a sheet in Excel. */
+const maxRow = 1_048_576;
 /** Deflate expands data at most about 1000 times, so one chunk cannot exceed the limit by much. */
 const chunkBytes = 8192;
 
@@ -72,7 +74,9 @@ function limitReads(archive: Uint8Array): Uint8Array {
   const read = { bytes: 0, elements: 0, columnRanges: 0 };
   archive.subarray = (start, end) => {
     const part = take(start, end);
-    const { elements, unclosed, columnRanges } = countElements(strFromU8(part));
+    const xml = strFromU8(part);
+    if (hasImpossibleRow(xml)) throw createTooLargeError();
+    const { elements, unclosed, columnRanges } = countElements(xml);
     read.bytes += part.length;
     read.elements += elements;
     read.columnRanges += columnRanges;
@@ -83,6 +87,11 @@ function limitReads(archive: Uint8Array): Uint8Array {
     return part;
   };
   return archive;
+}
+
+function hasImpossibleRow(xml: string): boolean {
+  const rows = xml.matchAll(/<(?:\w+:)?row\b[^<>]*?\sr=["']([^"'<>]*)/g);
+  return rows.some(([, number]) => Number(number) > maxRow);
 }
 
 function countElements(xml: string): { elements: number; unclosed: number; columnRanges: number } {

@@ -224,11 +224,7 @@ describe('a file is refused with the cause', () => {
       () => buildWorkbook({ Kurs: '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row>' }),
       'FILE_TOO_LARGE',
     ],
-    [
-      'an impossible row',
-      () => buildWorkbook({ Kurs: '<row r="1e9"><c><v>1</v></c></row>' }),
-      'FILE_DAMAGED',
-    ],
+    ['an impossible row', () => buildWorkbook({ Kurs: '<row r="1e9"/>' }), 'FILE_TOO_LARGE'],
     [
       'cells that share a long text',
       () =>

@@ -83,7 +83,7 @@ export async function withRoster<Payload>(
   const ignored = columns.filter((_, index) => ![...used.nameColumns, used.userColumn].includes(index + 1));
   const lines = [
     `${used.hasHeader ? '' : 'No heading row. '}Names: ${list(used.nameColumns)}. Proxmox users: ${list([used.userColumn])}.`,
-    ...(ignored.length > 0 ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
+    ...(used.nameColumns.length > 0 && ignored.length > 0 ? [`Ignored columns: ${ignored.join(', ')}.`] : []),
     'Adjust with --name-columns, --user-column, --realm, --drop-domain or --[no-]header.',
   ];
   const notes = [...contents.warnings, ...warnings].map((text) => createNote('warning:', text));
