@@ -2,10 +2,10 @@
  * Bundles the command line and the library with their dependencies. Loading thousands of small modules is slow, and npm
  * would install them without our `overrides`.
  */
-import { cpSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { build, type InputOptions } from 'rolldown';
-import { renderNotices } from './notices.ts';
+import { writeCredits } from './credits.ts';
 
 /**
  * Packages that stay in `node_modules`, with the files that they need at run time. Each must be in `dependencies`. The
@@ -24,14 +24,17 @@ export const failOnWarnings = {
 
 /**
  * Copies the addons of better-sqlite3, which looks for them in `../prebuilds`. If it were a dependency instead, `npm ci`
- * would run node-gyp in users' projects, which needs Python and make.
+ * would run node-gyp in users' projects, which needs Python and make. Windows is supported only through WSL.
  */
 export function copySqliteAddons(checkout: string, folder: string): void {
-  cpSync(join(checkout, 'node_modules', 'better-sqlite3', 'prebuilds'), folder, { recursive: true });
+  cpSync(join(checkout, 'node_modules', 'better-sqlite3', 'prebuilds'), folder, {
+    recursive: true,
+    filter: (path) => !basename(path).startsWith('win32-'),
+  });
 }
 
 /**
- * Writes the entry points and `licenses.md` to `folder`, and further files for the code that is imported on demand. Nothing
+ * Writes the entry points and their credits to `folder`, and further files for the code that is imported on demand. Nothing
  * is minified, so stack traces have the real function names, and a comment above each module names its source file.
  */
 export async function writeBundle(checkout: string, folder: string): Promise<void> {
@@ -63,5 +66,5 @@ export async function writeBundle(checkout: string, folder: string): Promise<voi
     },
   });
   const modules = output.flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []));
-  writeFileSync(join(folder, 'licenses.md'), renderNotices(modules));
+  writeCredits(checkout, folder, modules);
 }

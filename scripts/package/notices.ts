@@ -21,21 +21,29 @@ const permissive = new Set([
  * Returns a Markdown document with the notices of each package that contains one of the `modules` (absolute paths).
  * Throws if a package's license is not known to be permissive.
  */
-export function renderNotices(modules: readonly string[]): string {
+export function renderNotices(
+  modules: readonly string[],
+  title = 'Licenses of the bundled packages',
+): string {
   const folders = new Set(
     modules.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []),
   );
   const sections = new Set([...folders].map(renderPackage));
-  return ['# Licenses of the bundled packages', ...[...sections].toSorted()].join('\n\n');
+  return [`# ${title}`, ...[...sections].toSorted()].join('\n\n');
 }
 
 function renderPackage(folder: string): string {
-  const read = (file: string) => readFileSync(join(folder, file), 'utf8').trim();
-  const { name, version, license } = manifestSchema.parse(JSON.parse(read('package.json')));
+  const manifest = readFileSync(join(folder, 'package.json'), 'utf8');
+  const { name, version, license } = manifestSchema.parse(JSON.parse(manifest));
   if (!permissive.has(license))
     throw new Error(
       `Cannot bundle ${name} ${version}, which has the license ${license}. See docs/development/dependencies.md#licenses.`,
     );
+  return `## ${name} ${version} (${license})\n\n${readNotices(folder)}`;
+}
+
+/** Returns the text of the license files in a package's folder. */
+export function readNotices(folder: string): string {
   const files = readdirSync(folder, { withFileTypes: true }).flatMap((file) =>
     file.isFile() ? file.name : [],
   );
@@ -43,5 +51,5 @@ function renderPackage(folder: string): string {
   // Without a license file, the author and any terms are in these.
   const sources =
     notices.length > 0 ? notices : files.filter((file) => /^(readme|package\.json$)/i.test(file));
-  return [`## ${name} ${version} (${license})`, ...sources.map(read)].join('\n\n');
+  return sources.map((file) => readFileSync(join(folder, file), 'utf8').trim()).join('\n\n');
 }

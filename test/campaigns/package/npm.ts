@@ -21,6 +21,7 @@ import { z } from 'zod';
 import manifest from '../../../package.json' with { type: 'json' };
 import { checkout, packTarball } from '../../../scripts/package/application.ts';
 import { run } from '../../../scripts/package/programs.ts';
+import { sbomSchema } from '../../../scripts/package/sbom.ts';
 import { readBlocks } from '../../support/markdown.ts';
 import { startPostgres } from '../../support/postgres.ts';
 import { findFreePort, withProcess, type ServerCommand } from './server.ts';
@@ -47,6 +48,7 @@ try {
   const specifier = await step('source', findSpecifier);
   await step('installation', () => install(specifier));
   await step('contents', checkContents);
+  await step('credits', checkCredits);
   if (source !== 'git') await step('global installation', () => checkGlobalInstallation(specifier));
   await step('demo', () => run(command, ['demo', '--exit-when-settled'], inProject()));
   await step('types', checkTypes);
@@ -83,10 +85,24 @@ function checkContents(): void {
   assert.doesNotMatch(readFileSync(join(project, 'package-lock.json'), 'utf8'), /hasInstallScript/);
   // With a binding.gyp, `npm ci` runs node-gyp although the package has no install script.
   assert.deepEqual(globSync(['**/binding.gyp', '**/graphql/package.json'], { cwd: modules }), []);
-  const notices = readFileSync(join(installed, 'dist/bundle/licenses.md'), 'utf8');
-  assert.deepEqual(notices.match(/(?<=^## graphql )\S+/gm), [manifest.devDependencies.graphql]);
+  assert.deepEqual(globSync('dist/prebuilds/win32*', { cwd: installed }), []);
   const listMigrations = (cwd: string) => globSync('prisma/*/migrations/**', { cwd }).toSorted();
   assert.deepEqual(listMigrations(installed), listMigrations(checkout));
+}
+
+function checkCredits(): void {
+  const read = (file: string) => readFileSync(join(installed, 'dist/bundle', file), 'utf8');
+  const [server = '', graphiql = ''] = read('licenses.md').split(
+    '# Licenses of the packages inside GraphiQL',
+  );
+  assert.deepEqual(server.match(/(?<=^## graphql )\S+/gm), [manifest.devDependencies.graphql]);
+  for (const name of ['react', 'monaco-editor']) assert.ok(graphiql.includes(`\n## ${name} `), name);
+  const listed = new Set(
+    sbomSchema.parse(JSON.parse(read('sbom.cdx.json'))).components.map(({ name }) => name),
+  );
+  for (const name of ['@prisma/client', 'preact', 'react', 'monaco-editor'])
+    assert.ok(listed.has(name), name);
+  assert.ok(!listed.has('vitest'));
 }
 
 function checkGlobalInstallation(tarball: string): void {
