@@ -20,6 +20,8 @@ export function packTarball(folder: string): string {
 export function writeApplication(tarball: string, target: string): void {
   mkdirSync(target, { recursive: true });
   run('tar', ['--extract', '--no-same-owner', '--strip-components=1', '--file', tarball], { cwd: target });
+  // The Debian package has the manual in /usr/share/doc.
+  for (const folder of ['docs', 'examples']) rmSync(join(target, folder), { recursive: true });
   const addons = join(target, 'dist', 'prebuilds');
   for (const addon of readdirSync(addons)) if (addon !== 'linux-x64.node') rmSync(join(addons, addon));
   for (const [name, files] of Object.entries(separatePackages))

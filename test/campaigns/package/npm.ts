@@ -14,6 +14,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -49,6 +50,7 @@ try {
   await step('installation', () => install(specifier));
   await step('contents', checkContents);
   await step('credits', checkCredits);
+  await step('manual', checkManual);
   if (source !== 'git') await step('global installation', () => checkGlobalInstallation(specifier));
   await step('demo', () => run(command, ['demo', '--exit-when-settled'], inProject()));
   await step('types', checkTypes);
@@ -103,6 +105,24 @@ function checkCredits(): void {
   for (const name of ['@prisma/client', 'preact', 'react', 'monaco-editor'])
     assert.ok(listed.has(name), name);
   assert.ok(!listed.has('vitest'));
+}
+
+function checkManual(): void {
+  const read = (file: string) => readFileSync(join(installed, file), 'utf8');
+  const links = read('README.md').matchAll(/(?:\]\(|\bsrc(?:set)?=")(?!https?:)([^#)"]+)/g);
+  const inMessages = globSync('dist/bundle/*.cjs', { cwd: installed }).flatMap(
+    (file) => read(file).match(/(?<![\w/.-])docs\/[\w/-]+\.md/g) ?? [],
+  );
+  const committed = run('git', ['ls-files', 'docs', 'examples', ':!*.gitignore'], { cwd: checkout }).split(
+    '\n',
+  );
+  const paths = [...links.map(([, path = '']) => path), ...inMessages, ...committed];
+  assert.deepEqual(
+    paths.filter((path) => !existsSync(join(installed, path))),
+    [],
+  );
+  const schema = createRequire(join(project, 'index.js')).resolve('template-hub/schema.graphql');
+  assert.match(readFileSync(schema, 'utf8'), /^type Query /m);
 }
 
 function checkGlobalInstallation(tarball: string): void {
