@@ -8,10 +8,24 @@ import {
 } from '../../domain/roster-words.ts';
 import type { RosterTable } from './roster-table.ts';
 
-export type Question =
-  | { readonly kind: 'noHeading' | 'numbers' | 'secondColumn' }
-  /** `subject` is the heading, or the name in the first row. */
-  | { readonly kind: 'repeated' | 'merged' | 'partial' | 'firstRow'; readonly subject: string };
+const causes = {
+  noHeading: () => 'No heading marks a column of names.',
+  numbers: () => 'The first column holds numbers or dates, not names.',
+  secondColumn: () =>
+    'The second column holds neither Proxmox users nor email addresses. If it holds logins, specify a realm. If the list has a heading row, specify that too.',
+  repeated: (heading: string) =>
+    `The heading ${heading} is repeated or numbered. If its columns are separate lists, move them into one.`,
+  merged: (heading: string) => `The heading ${heading} spans several columns.`,
+  partial: (heading: string) => `The column ${heading} may hold only a part of each name.`,
+  firstRow: (name: string) =>
+    `Only the first row, ${name}, has no login. If it is no student, delete it or specify that the list has a heading row.`,
+};
+
+export interface Question {
+  readonly kind: keyof typeof causes;
+  /** The heading or name that the cause quotes. */
+  readonly subject?: string;
+}
 
 const nameParts: ReadonlySet<Heading | undefined> = new Set(['firstName', 'lastName']);
 const nameHeadings = nameParts.union(new Set<Heading>(['name', 'fullName', 'person']));
@@ -53,32 +67,16 @@ function repeats(other: string, heading: string): boolean {
 }
 
 /** Returns the cause, and the columns to choose from with an example of each. */
-export function describeQuestion(question: Question, { headings, columns, rows }: RosterTable): string {
+export function describeQuestion(
+  { kind, subject = '' }: Question,
+  { headings, columns, rows }: RosterTable,
+): string {
   const choices = columns.map((column, index) => {
     const example = rows.find(({ cells }) => cells[index])?.cells[index];
     const label = headings?.[index] ? `${index + 1} ${quote(column)}` : column;
     return example ? `${label} (${quote(example)})` : label;
   });
-  return `${describeCause(question)} Choose the name columns from: ${choices.join(', ')}.`;
-}
-
-function describeCause(question: Question): string {
-  switch (question.kind) {
-    case 'noHeading':
-      return 'No heading marks a column of names.';
-    case 'numbers':
-      return 'The first column holds numbers or dates, not names.';
-    case 'secondColumn':
-      return 'The second column holds neither Proxmox users nor email addresses. If it holds logins, specify a realm. If the list has a heading row, specify that too.';
-    case 'repeated':
-      return `The heading ${quote(question.subject)} is repeated or numbered. If its columns are separate lists, move them into one.`;
-    case 'merged':
-      return `The heading ${quote(question.subject)} spans several columns.`;
-    case 'partial':
-      return `The column ${quote(question.subject)} may hold only a part of each name.`;
-    case 'firstRow':
-      return `Only the first row, ${quote(question.subject)}, has no login. If it is no student, delete it or specify that the list has a heading row.`;
-  }
+  return `${causes[kind](quote(subject))} Choose the name columns from: ${choices.join(', ')}.`;
 }
 
 /** Quotes the start of a cell for a message. */
