@@ -13,7 +13,11 @@ import { logLevels } from '../src/config/config.ts';
 import { describeSettings } from '../src/config/description.ts';
 import { readSettings, type Settings } from '../src/config/environment.ts';
 import { loadConfig } from '../src/config/loader.ts';
-import { buildAnsibleRecipe, buildTerraformRecipe } from '../src/dashboard/pages/templates/recipes.ts';
+import {
+  buildAnsibleRecipe,
+  buildBpgResource,
+  buildTerraformLookup,
+} from '../src/dashboard/pages/templates/recipes.ts';
 import { createSchema } from '../src/graphql/schema/index.ts';
 import { systemClock } from '../src/lib/clock.ts';
 import { buildClustersFileSchema } from './clusters-schema.ts';
@@ -84,8 +88,13 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   replication: '[Replication policy](../guides/replication-policies.md).',
 };
 
-const example = { kind: 'QEMU', source: 'debian-13', target: 'pve2', isLinked: true } as const;
-const recipes = { bpg: buildTerraformRecipe(example), Ansible: buildAnsibleRecipe(example) };
+const lookupUrl = 'http://127.0.0.1:8080/api/templates/resolve/debian-13?node=pve2';
+const example = { kind: 'QEMU', url: lookupUrl, target: 'pve2', isLinked: true } as const;
+const recipes = {
+  Terraform: buildTerraformLookup(example),
+  bpg: buildBpgResource(example),
+  Ansible: buildAnsibleRecipe(example),
+};
 
 /** Returns the path and the up-to-date, formatted text of each page and of the JSON Schema. Text above the marker is preserved. */
 export async function renderReferencePages(): Promise<{ file: string; text: string }[]> {

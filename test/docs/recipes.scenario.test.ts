@@ -1,6 +1,6 @@
 /**
- * Replays, after the quick start, the requests that the real tools sent for the recipes in
- * docs/guides/provisioning-tools.md. That page lists their versions.
+ * Replays, after the quick start, the requests that bpg 0.111.1, Telmate 3.0.2-rc09 and Packer's plugin 1.2.4 sent to
+ * clone by name, as in docs/guides/provisioning-tools.md.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -90,7 +90,7 @@ on authentication, so make it an admin token.
 
 Examples:
   template-hub token create grafana
-  template-hub token create terraform --role operator --cluster lab
+  template-hub token create terraform --role viewer --cluster lab
   template-hub token create me --role admin --expires 30d
 `;
 

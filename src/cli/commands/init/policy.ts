@@ -40,7 +40,7 @@ export async function chooseLookup(context: SetupContext): Promise<Lookup> {
   return (
     context.options.selectBy ??
     promptChoice(context, 'How do your tools find the template to clone?', [
-      ['vmid', 'By VMID, or I clone in the web interface'],
+      ['vmid', 'By VMID or lookup, or I clone in the web interface'],
       ['name', 'By a name that is the same on every node (Terraform, Packer)'],
       ['unique-name', 'By a name that is unique in the cluster (Ansible, Vagrant)'],
       ['tag', 'By tag, on the target node'],

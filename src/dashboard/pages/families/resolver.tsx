@@ -78,7 +78,10 @@ function Commands(variables: ResolveVariables) {
               text={buildResolveCommand({ name: `${family}@${channel}`, clusterId, node })}
               label="template-hub"
             />
-            <Snippet text={`${curlCommand.value} -H 'Accept: text/plain' ${quoteShell(url)}`} label="curl" />
+            <Snippet
+              text={`${curlCommand.value} -fsS -H 'Accept: text/plain' ${quoteShell(url)}`}
+              label="curl"
+            />
             <h3>Clone this version on the selected node</h3>
             <Snippet
               text={buildCloneCommand({ ...template, vmid, node: host }, node)}

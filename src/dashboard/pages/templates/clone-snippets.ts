@@ -1,5 +1,5 @@
 import { quoteShell } from '../../../lib/shell.ts';
-import { buildAnsibleRecipe, buildTerraformRecipe, type Clone } from './recipes.ts';
+import { buildAnsibleRecipe, buildBpgResource, buildTerraformLookup, type Clone } from './recipes.ts';
 
 export interface SnippetOptions {
   /** The copy of the template that is currently nearest to the target node. */
@@ -9,13 +9,9 @@ export interface SnippetOptions {
     readonly kind: Clone['kind'];
     readonly linkedClones: boolean | null;
   };
-  /** The aliases that serve the template's version, on each node. */
-  readonly aliases: readonly { readonly name: string; readonly clusterId: string; readonly node: string }[];
   readonly clusterId: string;
   /** What `template resolve` finds the template by, such as `noble` or `debian@stable`. */
   readonly name: string;
-  /** VMID of the original template. */
-  readonly vmid: number;
   /** Target node of the clone. */
   readonly node: string;
   /** Origin of this server, such as http://127.0.0.1:8080. */
@@ -24,31 +20,28 @@ export interface SnippetOptions {
   readonly curl: string;
 }
 
-/**
- * Builds examples for cloning a template, plus a VMID lookup. All of them keep the template's hardware, so they work
- * whatever its drives are. Only an alias is selected by name, because any other name may also be a tenant's.
- */
+/** Builds examples for cloning a template. All of them keep its hardware, so they work whatever its drives are. */
 export function buildSnippets(options: SnippetOptions) {
-  const { nearest, aliases, clusterId, vmid, node, origin, curl } = options;
-  const holder = nearest.node ?? node;
-  const alias = aliases.find((alias) => alias.clusterId === clusterId && alias.node === holder);
+  const { nearest, name, clusterId, node, origin, curl } = options;
+  const url = `${origin}/api/templates/resolve/${encode(name)}?cluster_id=${encode(clusterId)}&node=${encode(node)}`;
   const clone: Clone = {
     kind: nearest.kind,
-    source: alias ? maskSyntax(alias.name) : { vmid: nearest.vmid, node: maskSyntax(holder) },
+    url,
     target: maskSyntax(node),
     isLinked: nearest.linkedClones === true,
   };
-  const warning = ['A rebuild changes the VMID. To look it up:', buildResolveCommand(options)]
-    .map(toComment)
-    .join('\n');
-  const recipeWarning = alias ? [] : [warning];
-  const query = `{ resolveTemplate(clusterId: ${JSON.stringify(clusterId)}, vmid: ${vmid}, node: ${JSON.stringify(node)}) { vmid node reason } }`;
+  const warning = ['A rebuild changes the VMID. To look it up:', buildResolveCommand(options)];
   return {
-    shell: [warning, buildCloneCommand(nearest, node)].join('\n\n'),
-    terraform: [...recipeWarning, buildTerraformRecipe(clone)].join('\n\n'),
-    ansible: [...recipeWarning, buildAnsibleRecipe(clone)].join('\n\n'),
-    lookup: `${curl} ${origin}/graphql -H 'content-type: application/json' \\\n  -d ${quoteShell(JSON.stringify({ query }))}`,
+    shell: `${warning.map(toComment).join('\n')}\n\n${buildCloneCommand(nearest, node)}`,
+    terraform: `${buildTerraformLookup(clone)}\n\n${buildBpgResource(clone)}`,
+    ansible: buildAnsibleRecipe(clone),
+    lookup: `${curl} -fsS ${quoteShell(url)}`,
   };
+}
+
+/** Encodes a part of a URL, including the quote that would end a string in YAML. */
+function encode(text: string): string {
+  return encodeURIComponent(text).replaceAll("'", '%27');
 }
 
 /** Returns the command that prints the current VMID for a name on a node. */

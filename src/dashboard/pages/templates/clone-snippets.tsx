@@ -6,7 +6,6 @@ import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { curlCommand } from '../../live/session.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
-import { listAliases, useAliases } from './aliases.ts';
 import { buildSnippets } from './clone-snippets.ts';
 
 const nearestDocument = graphql(`
@@ -42,7 +41,6 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
   const clusterId = template.clusterId ?? '';
   const variables = { clusterId, vmid: template.vmid, node };
   const result = useQuery(nearestDocument, variables, { kinds: ['templates', 'families'] });
-  const aliases = listAliases(useAliases(), template);
   if (nodes.length === 0) return null;
   return (
     <section class="card">
@@ -59,17 +57,13 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
         {({ resolveTemplate: { template: nearest, reason } }) => {
           if (!nearest) return <p>{reason}</p>;
           const server = { origin: toAbsoluteUrl('/').slice(0, -1), curl: curlCommand.value };
-          const snippets = buildSnippets({
-            ...variables,
-            ...server,
-            name: getLookupName(template),
-            nearest,
-            aliases,
-          });
+          const name = getLookupName(template);
+          const snippets = buildSnippets({ ...server, name, clusterId, node, nearest });
           return (
             <>
               <p>
                 {`The nearest copy is template ${nearest.vmid} on ${nearest.node ? `node ${nearest.node}` : 'an unknown node'}.`}
+                {` Terraform, Ansible and curl look up the current image of ${name}.`}
               </p>
               {tools.map(([tool, label]) => (
                 <details key={tool} open={tool === 'shell'}>

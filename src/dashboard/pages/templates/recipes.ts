@@ -2,97 +2,104 @@
 
 export interface Clone {
   readonly kind: 'QEMU' | 'LXC';
-  /** An alias, or one template and its node. */
-  readonly source: string | { readonly vmid: number; readonly node: string };
+  /** The URL of the lookup. It must contain no quotes or braces. */
+  readonly url: string;
   /** The node of the new guest. */
   readonly target: string;
-  /** Whether the template is known to support linked clones. Proxmox does not fall back to a full one. */
+  /** Whether the template is known to support linked clones. Only Ansible's container module cannot ask the lookup. */
   readonly isLinked: boolean;
 }
 
-/** Returns the value of `full`, which both tools default to true, with a comment. */
-function formatFull(isLinked: boolean): string {
-  return isLinked ? 'false # true makes a full clone' : 'true';
+/**
+ * Returns the Terraform blocks that define `local.template`, for either provider. Proxmox rejects the fallback's VMID,
+ * so nobody can put a template there.
+ */
+export function buildTerraformLookup({ url, target }: Clone): string {
+  return `variable "hub_token" {
+  sensitive = true # a viewer's token, from TF_VAR_hub_token
 }
 
-/** Without `storage`, Ansible's container module sends `full=1`, whatever `clone_type` says. */
-const linkedContainerOptions = `clone_type: linked # full makes a full clone on this storage
-    storage: local-lvm # a linked clone ignores the value, but needs the option`;
+data "http" "template" {
+  url             = "${url}"
+  request_headers = { Authorization = "Bearer \${var.hub_token}" }
+  retry { # waits up to five minutes for a copy that is on its way
+    attempts     = 20
+    max_delay_ms = 1000
+  }
+}
 
-/** Returns a configuration for the bpg provider, which replaces a guest whose `clone` changes unless told not to. */
-export function buildTerraformRecipe({ kind, source, target, isLinked }: Clone): string {
-  const type = kind === 'QEMU' ? 'vm' : 'container';
-  const isAlias = typeof source === 'string';
+locals {
+  # Without a result, only new guests fail, because this VMID is invalid.
+  template = merge(
+    { vmid = 1000000000, node = "${target}", linked_clones = false },
+    try(jsondecode(data.http.template.response_body), {}),
+  )
+}
+
+check "template" {
+  assert {
+    condition     = data.http.template.status_code == 200
+    error_message = data.http.template.response_body
+  }
+}`;
+}
+
+/** Returns a resource of the bpg provider, which replaces a guest whose `clone` changes unless told not to. */
+export function buildBpgResource({ kind, target }: Clone): string {
   // A container would otherwise inherit the template's name.
   const name = kind === 'QEMU' ? 'name      = "web-1"' : 'initialization {\n    hostname = "web-1"\n  }';
-  const resource = `resource "proxmox_virtual_environment_${type}" "web" {
+  return `resource "proxmox_virtual_environment_${kind === 'QEMU' ? 'vm' : 'container'}" "web" {
   ${name}
   node_name = "${target}"
+  # pool_id = "apps" # needed if the Proxmox token is limited to a pool
   clone {
-    vm_id     = ${isAlias ? 'local.template.vm_id' : source.vmid}
-    node_name = ${isAlias ? 'local.template.node_name' : `"${source.node}"`}
-    full      = ${formatFull(isLinked)}
+    vm_id     = local.template.vmid
+    node_name = local.template.node
+    full      = local.template.linked_clones != true
   }
   lifecycle {
     ignore_changes = [clone] # or a new template would destroy the guest
   }
 }`;
-  if (!isAlias) return resource;
-  return `data "proxmox_virtual_environment_${type}s" "templates" {
-  filter {
-    name   = "name"
-    values = ["${source}"]
-  }
-  filter {
-    name   = "template"
-    values = [true]
-  }
 }
 
-locals {
-  copies = data.proxmox_virtual_environment_${type}s.templates.${type}s
-  # The node's own copy, or one on shared storage. Without either, only new guests fail.
-  template = concat(
-    [for vm in local.copies : vm if vm.node_name == "${target}"],
-    local.copies,
-    [{ vm_id = 999999999, node_name = "${target}" }],
-  )[0]
-}
+/** Without `storage`, Ansible's container module sends `full=1`, whatever `clone_type` says. */
+const linkedContainerOptions = `clone_type: linked # full makes a full clone on this storage
+        storage: local-lvm # a linked clone ignores the value, but needs the option`;
 
-${resource}`;
-}
-
-/** Returns tasks for `community.proxmox`. An alias is looked up first, because `clone` rejects a repeated name. */
-export function buildAnsibleRecipe({ kind, source, target, isLinked }: Clone): string {
-  const isAlias = typeof source === 'string';
-  const { vmid, node } = isAlias ? { vmid: "'{{ template.vmid }}'", node: '{{ template.node }}' } : source;
-  const newId = '510 # a free VMID; once it exists, the task does nothing';
-  const task =
+/** Returns tasks for `community.proxmox`. The token is sent as a password, which Ansible keeps out of its logs. */
+export function buildAnsibleRecipe({ kind, url, target, isLinked }: Clone): string {
+  const clone =
     kind === 'QEMU'
-      ? `- community.proxmox.proxmox_kvm:
-    clone: template # any text, because vmid selects the template
-    vmid: ${vmid}
-    node: '${node}'
-    target: '${target}'
-    newid: ${newId}
-    name: web-1
-    full: ${formatFull(isLinked)}
-    timeout: 600`
-      : `- community.proxmox.proxmox:
-    clone: ${vmid}
-    node: '${node}' # this module cannot clone to another node
-    vmid: ${newId}
-    hostname: web-1
-    ${isLinked ? linkedContainerOptions : 'clone_type: full'}
-    timeout: 600`;
-  if (!isAlias) return task;
+      ? `community.proxmox.proxmox_kvm:
+        clone: template # any text, because vmid selects the template
+        vmid: '{{ found.json.vmid }}'
+        node: '{{ found.json.node }}'
+        target: '${target}'
+        newid: 510
+        name: web-1
+        full: '{{ not found.json.linked_clones }}'`
+      : `community.proxmox.proxmox:
+        clone: '{{ found.json.vmid }}'
+        node: '{{ found.json.node }}' # this module cannot clone to another node
+        vmid: 510
+        hostname: web-1
+        ${isLinked ? linkedContainerOptions : 'clone_type: full'}`;
   return `- community.proxmox.proxmox_vm_info:
-    name: '${source}'
-  register: found
-  until: found is succeeded # it can fail just after any guest is created
-  retries: 5
-${task}
-  vars: # the node's own copy, or one on shared storage
-    copies: "{{ found.proxmox_vms | selectattr('template') | list }}"
-    template: "{{ (copies | selectattr('node', 'eq', '${target}') | list + copies) | first }}"`;
+    vmid: 510 # the new guest's VMID, here and below
+  register: existing
+- when: not existing.proxmox_vms
+  block:
+    - ansible.builtin.uri:
+        url: '${url}'
+        url_username: ansible
+        url_password: "{{ lookup('env', 'HUB_TOKEN') }}" # a viewer's token
+        force_basic_auth: true
+      register: found
+      until: found.status != 503 # waits for a copy that is on its way
+      retries: 20
+      delay: 15
+    - ${clone}
+        # pool: apps # needed if the Proxmox token is limited to a pool
+        timeout: 600`;
 }
