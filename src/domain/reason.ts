@@ -33,6 +33,8 @@ export const causeSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('endpoint'), clusterId, node: z.string(), address: z.string() }),
   /** A container with raw `lxc.*` lines, which only an edit of its configuration file removes. */
   z.object({ type: z.literal('raw-lxc-lines'), clusterId, vmid: z.number(), node: z.string() }),
+  /** What a firewall rule names and a link's target lacks, such as `alias dc/office`. */
+  z.object({ type: z.literal('firewall-object'), clusterId, object: z.string() }),
   /** A target storage on ZFS, which a source node without ZFS cannot reach. */
   z.object({ type: z.literal('needs-zfs'), clusterId }),
   /** A source node without a storage on which disks can be converted for their target. */

@@ -42,6 +42,7 @@ import {
   observeLinkedCluster,
   type LinkContext,
 } from './context.ts';
+import { checkPlanFirewalls } from './firewalls.ts';
 import { type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
 import { findCloudInitBlocker } from './plan/source-account.ts';
@@ -75,25 +76,37 @@ export async function loadLinkPlan(
 ): Promise<LinkPlanResult> {
   if (options.request !== undefined) expireLinkedClusters(context, link);
   const target = options.target ?? (await observeLinkedCluster(context, link.to, options.signal));
-  const input = await loadPlanInput(context, { link, target, options });
-  const replace = (from: ClusterObservation, to: ClusterObservation): LinkPlanInput => ({
-    ...input,
-    source: { ...input.source, observation: from },
-    target: { ...input.target, observation: to },
-  });
-  const source = input.source.observation;
-  const { steps } = planLink(
-    replace(assumeSmallestSizes(source), assumeSmallestSizes(input.target.observation)),
+  const loaded = await loadPlanInput(context, { link, target, options });
+  const source = loaded.source.observation;
+  const draft = planLink(
+    replaceObservations(loaded, assumeSmallestSizes(source), assumeSmallestSizes(loaded.target.observation)),
+  );
+  const { signal } = options;
+  const input = { ...loaded, firewalls: await checkPlanFirewalls(context, { input: loaded, draft, signal }) };
+  const steps = draft.steps.filter(
+    ({ sourceVmid }) => input.firewalls.originals.get(sourceVmid)?.code !== 'FIREWALL_OBJECT_MISSING',
   );
   if (steps.length === 0) return { target, plan: planLink(input), input };
-  const { signal } = options;
   const confirmed = await confirmLinkedCluster(context, target, signal);
   const vmids = steps.map(({ sourceVmid }) => sourceVmid);
-  const confirmedInput = replace(
+  const confirmedInput = replaceObservations(
+    input,
     await getReader(context, link.from).addSizes(source, { vmids, signal }),
     await getReader(context, link.to).addSizes(confirmed, { vmids: [], signal }),
   );
   return { target: confirmed, plan: planLink(confirmedInput), input: confirmedInput };
+}
+
+function replaceObservations(
+  input: LinkPlanInput,
+  from: ClusterObservation,
+  to: ClusterObservation,
+): LinkPlanInput {
+  return {
+    ...input,
+    source: { ...input.source, observation: from },
+    target: { ...input.target, observation: to },
+  };
 }
 
 interface PlanInputQuery {

@@ -98,5 +98,7 @@ function listLinkRemedies(clusterId: string, linkTo: string, blocker: BlockerFac
   }
   if (retry && (code === 'OPTION_REJECTED' || code === 'HOOK_SCRIPT'))
     return [suggestFix(blocker, clusterId), retry, plan];
+  if (code === 'FIREWALL_OBJECT_MISSING' || code === 'FIREWALL_NOT_CHECKED')
+    return [suggestFix(blocker, clusterId), plan];
   return retry ? [requireFix(retry, blocker, clusterId), plan] : [plan];
 }

@@ -80,6 +80,10 @@ const explanations: Partial<Record<ProblemCode, Explanation>> = {
   // Links
   OPTION_REJECTED: ['the target would reject one of its options', 'remove the option that the details name'],
   HOOK_SCRIPT: ['only root can set its hook script', 'remove the hook script, as the details say'],
+  FIREWALL_NOT_CHECKED: [
+    "the target's firewall cannot be read",
+    'check that the target has the firewall objects that the details name',
+  ],
   TRANSFER_SCHEDULED: ['it waits for a later run'],
   // Builds
   MIRROR_UNREACHABLE: ['the mirror does not answer'],
@@ -103,6 +107,11 @@ function findExplanation({ code, cause }: Coded): Explanation | undefined {
     return [
       'Proxmox would drop its raw lxc.* lines',
       `remove the lxc.* lines from /etc/pve/lxc/${cause.vmid}.conf on ${cause.node}, or exclude the template from the link`,
+    ];
+  if (cause?.type === 'firewall-object')
+    return [
+      `its firewall names the missing ${cause.object}`,
+      `create what the details name under Datacenter > Firewall in cluster ${cause.clusterId}, or change the original's rules`,
     ];
   if (cause?.type !== 'endpoint') return explanations[parseProblemCode(code ?? '')];
   const clause = `${cause.node} cannot reach ${cause.address}`;

@@ -4,6 +4,7 @@ import { composeUid } from '../engine/guest-identity.ts';
 import { ApiResult } from '../http/envelope.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';
 import { datacenterHandlers } from './datacenter.ts';
+import { datacenterFirewallHandlers } from './firewall.ts';
 import { haHandlers } from './ha.ts';
 import { listNodeRows, listResources } from './resources.ts';
 import { describeTask } from './tasks.ts';
@@ -16,6 +17,7 @@ export const clusterHandlers: Handlers = {
   'GET /cluster/resources': listResources,
   'GET /cluster/tasks': listClusterTasks,
   ...datacenterHandlers,
+  ...datacenterFirewallHandlers,
   ...haHandlers,
   'GET /cluster/backup': ({ cluster }) =>
     (cluster.world.backupJobs ?? []).map((job) => ({ type: 'vzdump', ...job })),

@@ -1,4 +1,4 @@
-/** A guest's firewall. It follows pve-firewall's `API2/Firewall/`, but does not validate addresses, ports or macros. */
+/** The firewalls. This follows pve-firewall's `API2/Firewall/`, but does not validate addresses, ports or macros. */
 import { hash } from 'node:crypto';
 import type { Guest } from '../engine/guests.ts';
 import { parameterError, serverError } from '../errors.ts';
@@ -6,6 +6,15 @@ import { rewriteFirewall } from '../guests/firewall.ts';
 import { emptyFirewall, type Firewall, type FirewallFields } from '../world/firewall.ts';
 import type { ApiCall, Handler, Handlers } from './call.ts';
 import { firewallFields } from './firewall-endpoints.ts';
+
+export const datacenterFirewallHandlers: Handlers = {
+  'GET /cluster/firewall/groups': ({ cluster }) =>
+    addDigest((cluster.firewall?.groups ?? []).map((group) => ({ group }))),
+  'GET /cluster/firewall/refs': ({ cluster: { firewall } }) => [
+    ...(firewall?.ipsets ?? []).map((name) => ({ type: 'ipset', name, ref: `+${name}`, scope: 'dc' })),
+    ...(firewall?.aliases ?? []).map((name) => ({ type: 'alias', name, ref: name, scope: 'dc' })),
+  ],
+};
 
 export function firewallHandlers(type: Guest['type']): Handlers {
   const path = `/nodes/{node}/${type}/{vmid}/firewall`;

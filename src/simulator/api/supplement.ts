@@ -41,6 +41,8 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listGuestInterfaces(),
     ...listFirewallEndpoints('qemu'),
     ...listFirewallEndpoints('lxc'),
+    define('GET /cluster/firewall/groups', all),
+    define('GET /cluster/firewall/refs', needs('/', 'Sys.Audit')),
     define(
       'GET /nodes/{node}/qemu/{vmid}/cloudinit/dump',
       needs('/vms/{vmid}', 'VM.Audit'),

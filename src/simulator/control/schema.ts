@@ -4,7 +4,7 @@
  */
 import { z } from 'zod';
 import { faultSchema } from '../faults.ts';
-import { firewallSchema } from '../world/firewall.ts';
+import { datacenterFirewallSchema, firewallSchema } from '../world/firewall.ts';
 import {
   aclSchema,
   bytesSchema,
@@ -150,6 +150,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('remove-storage'), cluster, storage: z.string() }),
   /** Sets datacenter options. Null removes an option. */
   z.object({ do: z.literal('set-options'), cluster, options: z.record(z.string(), z.string().nullable()) }),
+  /** Replaces the datacenter's security groups, IP sets and aliases. */
+  z.object({ do: z.literal('set-firewall'), cluster, firewall: datacenterFirewallSchema }),
   /** Invalidates all tickets issued so far. */
   z.object({ do: z.literal('expire-tickets'), cluster }),
 ]);

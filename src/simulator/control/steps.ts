@@ -161,6 +161,9 @@ function applyStep(cluster: Cluster, step: ClusterStep): void {
     case 'remove-storage':
       cluster.removeStorage(step.storage);
       break;
+    case 'set-firewall':
+      cluster.firewall = step.firewall;
+      break;
     case 'set-options':
       applyChanges(cluster.options, Object.entries(step.options));
       break;

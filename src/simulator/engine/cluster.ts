@@ -66,6 +66,7 @@ export class Cluster {
   readonly nodes = new Map<string, Node>();
   readonly storages = new Map<string, Storage>();
   readonly options: Map<string, string>;
+  firewall: WorldCluster['firewall'];
   readonly usedVmids: Set<number>;
   readonly pools = new Map<string, Pool>();
   readonly access: AccessRegistry;
@@ -106,6 +107,7 @@ export class Cluster {
       this.#behaviours.set(name, describeVersion(version));
     this.#oldest = this.#findOldest();
     this.usedVmids = new Set(world.usedVmids);
+    this.firewall = world.firewall;
     this.options = new Map(Object.entries(world.options));
     this.access = new AccessRegistry(this.behaviour);
     this.permissions = new Permissions(this.access, (path) => this.findPool(path));

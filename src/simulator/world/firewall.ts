@@ -21,3 +21,8 @@ export const firewallSchema = z.object({
 export type Firewall = Readonly<z.output<typeof firewallSchema>>;
 
 export const emptyFirewall: Firewall = firewallSchema.parse({});
+
+const names = z.array(z.string()).default([]);
+
+/** The names that guests' rules can use from the datacenter's firewall. */
+export const datacenterFirewallSchema = z.object({ groups: names, ipsets: names, aliases: names });

@@ -9,7 +9,7 @@ import { isProxmoxUser } from '../../domain/account.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { locatePackageFile } from '../../lib/package-files.ts';
 import { ControlError } from '../errors.ts';
-import { firewallSchema } from './firewall.ts';
+import { datacenterFirewallSchema, firewallSchema } from './firewall.ts';
 
 const factors = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3, T: 1024 ** 4 } as const;
 const pattern = /^(\d+(?:\.\d+)?)([KMGT]?)$/;
@@ -327,6 +327,7 @@ export const clusterSchema = z.object({
   acl: z.array(aclSchema).default([]),
   pools: z.array(poolSchema).default([]),
   mappings: z.array(mappingSchema).default([]),
+  firewall: datacenterFirewallSchema.optional(),
   backupJobs: z.array(backupJobSchema).optional(),
   vnets: z.array(vnetSchema).default([]),
   guests: z.array(guestSchema).default([]),

@@ -15,6 +15,7 @@ export function snapshotCluster(cluster: Cluster): WorldCluster {
     })),
     storages: [...cluster.storages.values()],
     options: Object.fromEntries(cluster.options),
+    firewall: cluster.firewall,
     usedVmids: [...cluster.usedVmids],
     users: [...access.users.values()],
     tokens: access.listTokens(),

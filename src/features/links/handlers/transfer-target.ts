@@ -6,7 +6,9 @@ import {
   classifyOwnership,
   getOwnGuestLookup,
   formatCloneState,
+  getSourceLookup,
   inspectAfterBackup,
+  inspectVmid,
   readCloneState,
   recordVmid,
   takeVmid,
@@ -20,6 +22,7 @@ import { listClusterResources } from '../../../proxmox/endpoints/cluster-resourc
 import { getVmidRule, isVmidUsable } from '../../../proxmox/endpoints/vmids.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findQuietEnd } from '../../placements/index.ts';
+import { createFirewallCheck } from '../firewalls.ts';
 import type { Link } from '../link.ts';
 
 /**
@@ -84,6 +87,7 @@ export async function startTransfer(
       errorMessage,
     });
   }
+  await assertFirewallWorks(context, step, target);
   const { client, signal } = target.context;
   const state = readCloneState(step);
   const ranges = listCopyRanges(state.recipe.crossing?.vmids, await getVmidRule(client, { signal }));
@@ -95,6 +99,15 @@ export async function startTransfer(
   // A step that is retried counts its timeouts again.
   const parameters = formatCloneState({ ...state, avoid, timeouts: undefined });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
+}
+
+/** A plan may be hours old. @throws {StepFailure} If the target lacks what the original's firewall rules name. */
+async function assertFirewallWorks({ client, signal }: StepContext, step: StepRow, target: TransferTarget) {
+  const source = await inspectVmid(client, getSourceLookup(step), signal);
+  // The clone reports a source that is gone.
+  if (source.state !== 'present') return;
+  const reason = await createFirewallCheck(target.context.client, signal)(client, source.address);
+  if (reason?.code === 'FIREWALL_OBJECT_MISSING') throw new StepFailure('give-up', reason);
 }
 
 /**

@@ -58,10 +58,17 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     from: link.from,
     to: link.to,
     blocker,
-    lines: results.map(({ line }) => line),
+    lines: results.map(({ line }) => addFirewallWarning(line, input)),
     steps: results.flatMap(({ step }) => step ?? []),
     updates: results.flatMap(({ update }) => update ?? []),
   };
+}
+
+/** Warns about the firewall of a line's existing copy, unless the line already says the same about its replacement. */
+function addFirewallWarning(line: LinkPlacement, { firewalls }: LinkPlanInput): LinkPlacement {
+  const warning = firewalls?.copies.get(line.replacesVmid ?? line.vmid ?? 0);
+  if (!warning || [line.reason, ...line.warnings].some((other) => other?.code === warning.code)) return line;
+  return { ...line, warnings: [...line.warnings, warning] };
 }
 
 function evaluateSide({ stored, observation, policy }: LinkSide): TransferContext['source'] {

@@ -57,6 +57,8 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   const { kind, node, details } = original.observed;
   const blocker = findAccountBlocker(input) ?? findRangeBlocker(input);
   if (blocker) return { reason: blocker };
+  const firewall = input.firewalls?.originals.get(original.vmid);
+  if (firewall?.code === 'FIREWALL_OBJECT_MISSING') return { reason: firewall };
   const location = chooseClonePool(original, input);
   if ('reason' in location) return location;
   const { facts, policy } = input.source;
@@ -84,7 +86,12 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     ? reservation
     : {
         step: { ...step, inputs },
-        warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)],
+        warnings: [
+          ...reservation.warnings,
+          ...destination.warnings,
+          ...listPoolWarnings(input),
+          ...(firewall ? [firewall] : []),
+        ],
       };
 }
 

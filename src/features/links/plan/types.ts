@@ -8,6 +8,7 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlacementStatus, AttemptInputs, ReplicationPolicy } from '../../placements/index.ts';
 import type { PlanInput, StoredCluster } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
+import type { FirewallReason } from './firewall.ts';
 
 /** The current state of the source or target cluster. */
 export interface LinkSide extends Pick<PlanInput, 'observation' | 'policy'> {
@@ -42,6 +43,8 @@ export interface LinkPlanInput extends Pick<PlanInput, 'failures' | 'request' | 
     /** VMIDs reserved by other steps. */
     claimed: ReadonlySet<number>;
   };
+  /** What the target's firewall lacks for the originals that are about to be transferred, and for link copies, by VMID. */
+  firewalls?: Record<'originals' | 'copies', ReadonlyMap<number, FirewallReason>>;
   /** Cleanup instructions, one for each guest that a failed transfer left in the target cluster. */
   leftovers?: readonly string[];
   /** VMIDs of the originals with a transfer in progress. */
