@@ -38,7 +38,7 @@ const values: Readonly<Record<WorldGuest['type'], Readonly<Record<string, readon
     tablet: ['0'],
     hotplug: ['disk,network'],
     agent: ['1', 'enabled=1,fstrim_cloned_disks=1'],
-    boot: ['order=scsi0', 'order=scsi0;net0'],
+    boot: ['order=scsi0', 'order=scsi0;scsi1'],
     ciuser: ['admin', 'debian'],
     ipconfig0: ['ip=dhcp'],
     net0: ['virtio,bridge=vmbr0,firewall=1', 'virtio,bridge=vmbr0,tag=10'],
@@ -165,18 +165,28 @@ const cloneTemplate: Act = async (site, random) => {
   const source = await awaitServed(site, random);
   const taken = site.cluster.guests.map(({ vmid }) => vmid).filter((vmid) => vmid < 2 * firstClone);
   const newid = String(Math.max(firstClone, ...taken) + 1);
-  const [full, pool] = [pick(random, ['0', '1']), pick(random, ['infra', 'students'])];
+  // A container on a directory has no linked clones.
+  const canLink = !source.config['rootfs']?.includes('.raw');
+  const full = random() < 0.5 && canLink ? '0' : '1';
+  const pool = pick(random, ['infra', 'students']);
   await site.send('POST', `${toPath(source)}/clone`, { newid, full, pool });
   site.oracle.obstruct();
   return `clone ${source.vmid} to ${newid} in ${pool} (full: ${full})`;
 };
 
 const backUp: Act = async ({ simulator, oracle }, random) => {
-  const msPerGuest = pick(random, [30_000, 120_000]);
-  for (const node of nodes) await simulator.control({ do: 'start-backup', node, msPerGuest });
+  const msPerGuest = pick(random, [30_000, 180_000]);
+  const skipped = pick(random, nodes);
+  const selected = nodes.filter((node) => node !== skipped);
+  for (const node of selected) await simulator.control({ do: 'start-backup', node, msPerGuest });
   oracle.obstruct();
-  return `back up every guest, in ${msPerGuest / 1000} s each`;
+  return `back up ${selected.join(' and ')}, in ${msPerGuest / 1000} s per guest`;
 };
+
+/** Makes two acts meet more often than chance would. */
+function combine(first: Act, second: Act): Act {
+  return async (site, random) => `${await first(site, random)}, then ${await second(site, random)}`;
+}
 
 const restartServer: Act = async ({ hub }) => {
   await hub.stop();
@@ -192,14 +202,16 @@ const rebootNode: Act = async (site, random) => {
   await site.waitUntil(() => !site.hasRunningTask);
   site.oracle.obstruct();
   await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node } });
+  const canEdit = originals.every(({ vmid }) => findGuest(cluster, vmid).node !== node);
+  const edit = canEdit ? `, and meanwhile ${await editSettings(site, random)}` : '';
   await site.wait(120_000);
   await simulator.control({ do: 'upgrade', version: stockVersion, nodes: [node] });
   await simulator.control({ do: 'fault-off', kind: 'node-off' });
-  return `${older.length > 0 ? 'upgrade and ' : ''}reboot ${node}`;
+  return `${older.length > 0 ? 'upgrade and ' : ''}reboot ${node}${edit}`;
 };
 
 const weights: readonly (readonly [Act, number])[] = [
-  [editSettings, 7],
+  [editSettings, 5],
   [editDrive, 1],
   [editFirewall, 1],
   [changePool, 4],
@@ -208,7 +220,9 @@ const weights: readonly (readonly [Act, number])[] = [
   [addClosedAccount, 1],
   [changeStudents, 1],
   [cloneTemplate, 2],
-  [backUp, 2],
+  [backUp, 1],
+  [combine(editSettings, backUp), 1],
+  [combine(backUp, editSettings), 1],
   [restartServer, 1],
   [rebootNode, 3],
 ];

@@ -46,7 +46,7 @@ export class Site {
   readonly hub: Installation;
   readonly oracle: Oracle;
   readonly #log: SiteOptions['log'];
-  #lastWriteAt = 0;
+  #busyAt = 0;
 
   constructor({ world, random, oracle, log }: SiteOptions) {
     const { clock } = this;
@@ -120,10 +120,11 @@ export class Site {
   }
 
   async waitUntilIdle(): Promise<void> {
-    const start = this.clock.now();
-    await this.waitUntil(
-      () => this.clock.now() >= Math.max(start, this.#lastWriteAt) + quietMs && !this.hasRunningTask,
-    );
+    this.#busyAt = this.clock.now();
+    await this.waitUntil(() => {
+      if (this.hasRunningTask) this.#busyAt = this.clock.now();
+      return this.clock.now() >= this.#busyAt + quietMs;
+    });
   }
 
   /** Lets an hour pass, and has the oracle judge the result. The clock skips ahead while nothing happens. */
@@ -141,7 +142,7 @@ export class Site {
 
   #judgeWrite(method: string, target: string): void {
     const [path = ''] = target.replace('/api2/json', '').split('?');
-    this.#lastWriteAt = this.clock.now();
+    this.#busyAt = this.clock.now();
     this.#log(`  server: ${method} ${path}`);
     const [, vmid, action] = /\/(?:qemu|lxc)\/(\d+)(?:\/(\w+))?$/.exec(path) ?? [];
     if (action === 'clone') this.oracle.checkCopy(this.cluster, Number(vmid));

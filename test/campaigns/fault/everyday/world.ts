@@ -38,10 +38,11 @@ export function buildWorld(storage: StorageKind, random: Random): WorldInput {
   const version = pick(random, [olderVersion, stockVersion]);
   const guests = originals.map((original) => buildOriginal(original, pick(random, nodes)));
   const pooled = originals.flatMap(({ vmid }) => (random() < 0.5 ? vmid : []));
-  const { users = [], tokens = [], ...cluster } = buildCluster('lab', storage, guests);
+  const { users = [], tokens = [], ...cluster } = buildCluster('lab', storage);
   const lab: WorldInput['clusters'][number] = {
     ...cluster,
     version,
+    guests,
     nodes: locations.map(({ node, ip }) => ({ ...cluster.nodes[0], name: node, ip })),
     users: [
       ...users,
