@@ -182,3 +182,23 @@ test('a backup that hangs becomes a warning', async () => {
   await site.settle(13);
   expect(await site.listWarnings()).toEqual(['SOURCE_LOCKED']);
 });
+
+test("a backup of the original does not delay the update of its replicas' settings", async () => {
+  const site = await openSite();
+  await site.make(300, 'one');
+  await site.settle();
+  const before = site.listGuests();
+  await site.simulator.control({ do: 'set-guest', vmid: 300, config: { memory: '4096' } });
+  await site.startBackup();
+  await site.hub.wait(60_000);
+  const guests = site.simulator.state().clusters.flatMap((cluster) => cluster.guests);
+  expect(
+    guests.filter(({ template }) => template).map(({ lock, config }) => [lock, config['memory']]),
+  ).toEqual([
+    ['backup', '4096'],
+    [undefined, '4096'],
+    [undefined, '4096'],
+  ]);
+  expect(await site.lookUp()).toEqual(['one', 'one', 'one']);
+  expect(site.listGuests()).toEqual(before);
+});

@@ -62,9 +62,11 @@ function findRepair(
   context: PlanContext,
 ): PlacementWork {
   const { source, node, outdated } = candidate;
+  // An update only reads the original's configuration, which a backup does not change.
+  const isOnlyBackedUp = reason?.code === 'SOURCE_LOCKED' && source.observed?.details.lock === 'backup';
   const mayUpdate =
     outdated.state === 'PRESENT' &&
-    permitsUpdate(reason) &&
+    (permitsUpdate(reason) || isOnlyBackedUp) &&
     isInScope(context.request, { vmid: source.vmid, node });
   const update = mayUpdate ? planReplicaUpdate(outdated, source, context) : undefined;
   if (!reason && permitsReplacement(outdated, source.policy.outdated))
