@@ -86,7 +86,9 @@ const editSettings: Act = async (site, random) => {
   const changes: string[] = [];
   for (let count = pick(random, [1, 2, 4]); count > 0; count -= 1) {
     const [key, choices] = pick(random, Object.entries(values[guest.type]));
-    const isDeleted = key in findGuest(site.cluster, guest.vmid).config && random() < 0.3;
+    // Without its first MAC address, a container cannot be told from a rebuild.
+    const isIdentity = guest.type === 'lxc' && key === 'net0';
+    const isDeleted = key in findGuest(site.cluster, guest.vmid).config && !isIdentity && random() < 0.3;
     const change = isDeleted ? { delete: key } : { [key]: pick(random, choices) };
     await site.send('PUT', `${toPath(guest)}/config`, change);
     changes.push(JSON.stringify(change));
