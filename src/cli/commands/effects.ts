@@ -21,7 +21,7 @@ export function describeEffects(effects: readonly EffectView[] | null): Block[] 
   if (effects === null) return [];
   if (effects.length === 0) return [noEffects];
   return [
-    'Saving leads to these changes:',
+    'The new settings have these effects:',
     ...effects.map((effect) => createNote(isHarmful(effect) ? styled('yellow', '!') : '-', effect.message)),
   ];
 }

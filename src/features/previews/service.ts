@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { readDatabaseId } from '../../store/database-id.ts';
@@ -12,7 +13,7 @@ import {
   type FamilyModel,
   type FamilySpec,
 } from '../families/index.ts';
-import { readClusterState, readEvaluation } from '../placements/index.ts';
+import { readClusterEvaluation, readClusterState, readEvaluation } from '../placements/index.ts';
 import { readGateRecords } from '../removals/index.ts';
 import type { PolicyTrial } from '../replication/index.ts';
 import { listEffects, type Effect } from './plan/effects.ts';
@@ -26,6 +27,8 @@ interface PreviewContext {
 /** Lists the effects of a policy in the clusters of the store's access scope. */
 export async function previewPolicyEffects(context: PreviewContext, trial: PolicyTrial): Promise<Effect[]> {
   const { clusterId, policy, blockers, replacedVmids } = trial;
+  // The editor also previews the saved policy, for its plan.
+  if (isDeepStrictEqual(policy, (await readClusterEvaluation(context, clusterId))?.policy)) return [];
   const stored = await readModel(context, { clusterIds: [clusterId] });
   const change = (model: Model, edit: (cluster: ClusterModel) => Partial<ClusterModel>): Model => ({
     ...model,

@@ -100,7 +100,8 @@ export async function isPausedOrQuiet(engine: ReplicationRuntime, clusterId: str
   return policy.paused || inQuietHours(policy, engine.clock.now());
 }
 
-function choosePolicy(
+/** @param stored - Null gives the policy of the clusters file, or the default. */
+export function choosePolicy(
   engine: PolicySources,
   clusterId: string,
   stored: StoredPolicy | null,

@@ -6,16 +6,12 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
-import {
-  listScheduleWarnings,
-  validatePolicy,
-  type EffectivePolicy,
-  type ReplicationPolicy,
-} from '../placements/index.ts';
+import { listScheduleWarnings, validatePolicy, type ReplicationPolicy } from '../placements/index.ts';
 import {
   applyFilePause,
   applyPause,
   assertSamePolicy,
+  choosePolicy,
   readPolicies,
   readPolicy,
 } from './effective-policy.ts';
@@ -100,25 +96,29 @@ async function storePolicy(
 }
 
 /**
- * Deletes the stored policy, if any, so that the clusters file applies again.
+ * Deletes the stored policy, if any, so that the clusters file applies again. A dry run only previews that.
  *
  * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function resetPolicy(
   engine: ReplicationRuntime,
   clusterId: string,
-  request: Confirmed = {},
-): Promise<EffectivePolicy> {
+  request: Confirmed & { dryRun?: boolean | null } = {},
+): Promise<PolicyChangeResult> {
   const cluster = getCluster(engine, clusterId);
+  const effective = choosePolicy(engine, clusterId, null);
+  if (request.dryRun)
+    return {
+      ...effective,
+      ...(await previewPolicy(engine, cluster, await applyPause(engine, clusterId, effective.policy))),
+    };
   const { count } = await engine.store.transaction(async (database) => {
     await assertSamePolicy(engine, database, { ...request, clusterId });
     return database.replicationPolicy.deleteMany({ where: { clusterId } });
   });
   if (count > 0) engine.logger.info({ clusterId }, 'Deleted the stored replication policy');
   requestPlanRefresh(engine, cluster);
-  const effective = (await readPolicies(engine, [clusterId])).get(clusterId);
-  if (effective !== undefined) return effective;
-  throw new TypeError(`Configured cluster ${clusterId} has no policy`);
+  return effective;
 }
 
 /**

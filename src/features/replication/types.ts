@@ -247,7 +247,10 @@ export interface Replicator {
    * Deletes the stored policy, so that the clusters file applies again. @throws {JobError}
    * `CLUSTER_NOT_FOUND`
    */
-  resetPolicy(clusterId: string, request?: Confirmed): Promise<EffectivePolicy>;
+  resetPolicy(
+    clusterId: string,
+    request?: Confirmed & { dryRun?: boolean | null },
+  ): Promise<PolicyChangeResult>;
   /** Queues the removal of replicas and reports any that cannot be removed yet. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */

@@ -31,7 +31,7 @@ test('the preview names lost and moved channels, new tags and aliases', async ()
   const narrowed = await save(narrow, '--dry-run');
   expect(narrowed).toContain('web@stable has no template in lab');
   expect(narrowed).toContain('web@latest moves to version 1.0.0');
-  expect(await save({}, '--dry-run')).toContain('Saving deletes, renames and retags no template');
+  expect(await save({}, '--dry-run')).toContain('No template would be deleted');
 
   const rules = { channels: 'tags', aliases: { stable: 'web' } };
   const named = await save(rules, '--dry-run');

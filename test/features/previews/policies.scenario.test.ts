@@ -39,6 +39,11 @@ test('the preview names the deletion of the last copies, and saves nothing', asy
     /\(100\) on pve2 is deleted\..*one replica of its image stays until/,
   );
   expect((await preview(lab, 'bandwidthLimit=51200')).effects).toEqual([]);
+  await runHub(lab, 'replicate', 'policy', 'set', 'lab', 'orphans=keep');
+  lab.configure({ replication: { orphans: 'remove' } });
+  expect(await runHub(lab, 'replicate', 'policy', 'reset', 'lab', '--dry-run')).toContain(
+    '(100) on pve2 is deleted',
+  );
   await lab.run();
   expect(listChanges()).toEqual([]);
 });

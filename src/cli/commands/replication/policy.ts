@@ -63,7 +63,8 @@ export function registerPolicy(group: Command, context: CliContext): void {
   const reset = policy
     .command('reset')
     .description('revert to the policy in the clusters file, or to the default policy')
-    .argument('<cluster>', 'cluster ID');
+    .argument('<cluster>', 'cluster ID')
+    .option('--dry-run', 'show the effects without resetting the policy');
   addApiOptions(reset).action((requestedId: string, options: PolicyOptions) =>
     resetPolicy(requestedId, options, context),
   );
@@ -105,8 +106,11 @@ const setDocument = graphql(
   [policyFields, planFields, effectFields],
 );
 const resetDocument = graphql(
-  mutation('resetReplicationPolicy', 'policy { ...PolicyFields excludedNodes { name replicaCount } }'),
-  [policyFields],
+  mutation(
+    'resetReplicationPolicy',
+    'policy { ...PolicyFields excludedNodes { name replicaCount } } effects { ...EffectFields }',
+  ),
+  [policyFields, effectFields],
 );
 
 async function setPolicy(
@@ -129,14 +133,12 @@ async function setPolicy(
 
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const payload = await mutate(api, resetDocument, { clusterId });
-    await printPolicyResult(
-      clusterId,
-      { ...payload, plan: null, effects: null, warnings: [] },
-      { options, context },
-    );
+    const payload = await mutate(api, resetDocument, { clusterId, dryRun: options.dryRun });
+    await printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
   });
 }
+
+const nothingSaved = 'Nothing was saved (--dry-run).';
 
 async function printPolicyResult(
   clusterId: string,
@@ -147,7 +149,13 @@ async function printPolicyResult(
   const { excludedNodes, ...settings } = policy;
   const view = toPolicyView(clusterId, settings);
   if (options.json) {
-    writeJson(context.stdout, { ...view, warnings, excludedNodes, ...(plan && { plan, effects }) });
+    writeJson(context.stdout, {
+      ...view,
+      warnings,
+      excludedNodes,
+      ...(plan && { plan }),
+      ...(effects && { effects }),
+    });
     return;
   }
   const exclusions = describePolicyWarnings(
@@ -157,12 +165,17 @@ async function printPolicyResult(
   );
   if (exclusions.length > 0)
     exclusions.push(
-      `To remove excluded replicas and see what stays, ${plan ? 'save the policy and run' : 'run'}:`,
+      `To remove excluded replicas and see what stays, ${effects ? 'save the policy and run' : 'run'}:`,
       `  template-hub replicate remove --excluded --cluster ${clusterId}`,
     );
   if (!plan) {
     printPolicies([view], options, context);
-    writeBlocks(context, [...describePolicyWarnings(warnings), ...exclusions]);
+    writeBlocks(context, [
+      ...describeEffects(effects),
+      ...describePolicyWarnings(warnings),
+      ...exclusions,
+      ...(effects ? [nothingSaved] : []),
+    ]);
     return;
   }
   writeBlocks(context, [
@@ -170,7 +183,7 @@ async function printPolicyResult(
     ...describeEffects(effects),
     ...describePolicyWarnings(warnings.filter((warning) => !plan.warnings.includes(warning))),
     ...exclusions,
-    'Nothing was saved (--dry-run).',
+    nothingSaved,
   ]);
   if (plan.errorCode !== null)
     throw new CommandFailed(

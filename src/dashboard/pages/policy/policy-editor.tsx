@@ -119,24 +119,38 @@ export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEdito
           </aside>
         )}
       </FormErrors>
-      {isResetting && <ResetSheet digest={policy.digest} reset={reset} onClose={() => setResetting(false)} />}
+      {isResetting && (
+        <ResetSheet
+          clusterId={clusterId}
+          digest={policy.digest}
+          reset={reset}
+          onClose={() => setResetting(false)}
+        />
+      )}
     </div>
   );
 }
 
 interface ResetSheetProps {
+  readonly clusterId: string;
   readonly digest: string;
   reset(expectedDigest?: string): Promise<Outcome>;
   onClose(): void;
 }
 
-function ResetSheet({ digest, reset, onClose }: ResetSheetProps) {
+function ResetSheet({ clusterId, digest, reset, onClose }: ResetSheetProps) {
+  const load = async () => {
+    const payload = await mutate(resetPolicyDocument, { clusterId, dryRun: true });
+    return { ...payload, plan: payload.effects };
+  };
+  const preview = usePreview({ clusterId, digest }, { load, delay: 0 });
   return (
     <FormSheet
       title="Reset policy"
       start="Reset policy"
       success="Policy reset."
       digest={digest}
+      isIncomplete={preview.isLoading}
       action={({ expectedDigest }) => reset(expectedDigest)}
       onClose={onClose}
     >
@@ -144,6 +158,8 @@ function ResetSheet({ digest, reset, onClose }: ResetSheetProps) {
         The saved policy will be deleted. The cluster reverts to the policy in the clusters file, or to the
         default policy.
       </p>
+      <PreviewFeedback preview={preview} />
+      {preview.plan && <Effects effects={preview.plan} />}
     </FormSheet>
   );
 }

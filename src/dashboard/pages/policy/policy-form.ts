@@ -81,7 +81,9 @@ export const setPolicyDocument = graphql(
   ),
   [planFields, effectFields],
 );
-export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', '__typename'));
+export const resetPolicyDocument = graphql(mutation('resetReplicationPolicy', 'effects { ...Effect }'), [
+  effectFields,
+]);
 
 /** The effective policy, including defaults. */
 export type Policy = FragmentOf<typeof policyFields>;

@@ -1,12 +1,19 @@
 import { previewPolicyEffects } from '../../../features/previews/index.ts';
 import type { PolicyChangeResult } from '../../../features/replication/index.ts';
 import { dropAllNulls } from '../../../lib/validation.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
 import { expectedDigestField } from '../confirmations.ts';
 import { EffectRef, effectsDescription } from '../effects.ts';
 import { defineInput, dryRunField, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
-import { definePayload, MutationError, requireService, defineMutation } from '../payloads.ts';
+import {
+  definePayload,
+  MutationError,
+  requireService,
+  defineMutation,
+  type MutationResult,
+} from '../payloads.ts';
 import { ReplicationPlan } from './plan.ts';
 import { ReplicationPolicyInput, ReplicationPolicyRef } from './policy.ts';
 
@@ -55,6 +62,14 @@ const SetReplicationPolicyInput = defineInput('setReplicationPolicy', (t) => ({
   idempotencyKey: t.string({ description: idempotencyKeyDescription }),
 }));
 
+const effectsField = {
+  type: [EffectRef] satisfies [unknown],
+  nullable: true,
+  description: effectsDescription,
+  resolve: ({ result }: MutationResult<PolicyChangeResult>, _args: object, context: GraphqlContext) =>
+    result?.trial && previewPolicyEffects(context, result.trial),
+} as const;
+
 const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplicationPolicyPayload', {
   fields: (t) => ({
     cluster: t.field({
@@ -74,12 +89,7 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
       description: 'The replication plan under the new policy. Set only in a dry run.',
       resolve: ({ result }) => result?.plan,
     }),
-    effects: t.field({
-      type: [EffectRef],
-      nullable: true,
-      description: effectsDescription,
-      resolve: ({ result }, _args, context) => result?.trial && previewPolicyEffects(context, result.trial),
-    }),
+    effects: t.field(effectsField),
     warnings: t.stringList({
       description:
         'Warnings about the policy, for example that it refers to a name that does not exist in the cluster.',
@@ -103,11 +113,13 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
       nullable: true,
       description: 'The policy now in effect. Null on error.',
     }),
+    effects: t.field(effectsField),
   }),
 });
 
 const ResetInput = defineInput('resetReplicationPolicy', (t) => ({
   clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+  dryRun: dryRunField(t, 'Whether to preview the effects without resetting the policy.'),
   expectedDigest: expectedDigestField(t, digestSource),
 }));
 
