@@ -1,6 +1,6 @@
 import type { Integrity, IntegrityCode } from '../../prisma/types.ts';
 import { checkDrift, followsSource, type DriftRow } from './drift.ts';
-import { checkAccess } from './exposure.ts';
+import { checkAccess, isMisplaced } from './exposure.ts';
 import { isDataDisk } from './lineage/generation.ts';
 import type { Lineage, PolicyRules } from './lineage/lineage.ts';
 import {
@@ -45,8 +45,7 @@ const rules: readonly IntegrityRule[] = [
   checkTrust,
   checkRemoteTrust,
   checkDataDisk,
-  checkDrift,
-  checkAccess,
+  checkCopy,
 ];
 
 /**
@@ -68,6 +67,16 @@ export function assessIntegrity(vmid: number, context: IntegrityContext): Integr
     if (problem) return { ...problem, integrityCode: problem.integrityCode ?? null };
   }
   return { integrity: 'VERIFIED', integrityCode: null, integrityDetail: null };
+}
+
+/** A replica that was replaced because of its access stays so when its original is edited, and gets no update. */
+function checkCopy(template: ObservedTemplate, context: IntegrityContext): IntegrityResult | undefined {
+  const drift = checkDrift(template, context);
+  if (!drift) return checkAccess(template, context);
+  const row = context.rows.get(template.vmid) ?? {};
+  const wasReplaced = drift.integrity === 'OUTDATED' && row.integrity === 'OUTDATED' && isMisplaced(row);
+  const access = wasReplaced ? checkAccess(template, context) : undefined;
+  return access ? { ...access, integrity: 'OUTDATED' } : drift;
 }
 
 function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {

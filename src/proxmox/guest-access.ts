@@ -171,8 +171,7 @@ export function createGuestAccess({ entries, roles, users, ownAccount }: AccessR
 export async function listGrantedVmids(client: ProxmoxClient, signal?: AbortSignal): Promise<number[]> {
   const { account = 'root@pam' } = client;
   const entries = await ignoreProxmoxError(listAcl(client, { signal }));
-  if (!entries)
-    return toVmids(Object.keys((await ignoreProxmoxError(getPermissions(client, { signal }))) ?? {}));
+  if (!entries) return toVmids(Object.keys(await getPermissions(client, { signal })));
   const ofOthers = entries.filter(({ id }) => id !== account && id !== getAccountUser(account));
   return toVmids(ofOthers.map(({ path }) => path));
 }

@@ -4,8 +4,8 @@ import { openLab } from '../features/replication/support/recovery-lab.ts';
 const user = 'student@pve';
 const aclFault = { kind: 'refuse', method: 'GET', path: '/access/acl', reason: 'broken' } as const;
 
-async function openSite() {
-  const lab = await openLab();
+async function openSite(options?: Parameters<typeof openLab>[0]) {
+  const lab = await openLab(options);
   await lab.admin('POST', '/access/users', { userid: user });
   await lab.apply({ do: 'set-pool', pool: { id: 'private' } });
   const listPool = (id: string) =>
@@ -153,4 +153,22 @@ test('an empty group only warns of existing replicas, and keeps new ones from be
   await site.destroy(replica);
   await site.settle();
   expect(site.listHolders('exam')).toEqual([500, other]);
+});
+
+test('a replaced replica that linked clones keep is no warning, and an edit keeps its successor', async () => {
+  const site = await openSite({ storage: 'zfs' });
+  await site.grant('/pool/gold');
+  await site.build('image');
+  const old = (await site.resolve('noble', 'pve2')) ?? 0;
+  await site.admin('POST', `/nodes/pve2/qemu/${old}/clone`, { newid: '700' });
+  await site.admin('PUT', '/pools/gold', { vms: '500' });
+  await site.settle();
+  const successor = await site.resolve('noble', 'pve2');
+  expect(site.listPool('gold')).toContain(successor);
+  expect((await site.listProblems()).filter(({ severity }) => severity !== 'INFO')).toEqual([]);
+
+  await site.set(500, { memory: '3072' });
+  await site.settle();
+  await site.settle();
+  expect(await site.resolve('noble', 'pve2')).toBe(successor);
 });

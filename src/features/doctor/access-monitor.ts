@@ -45,7 +45,7 @@ async function readAccessFindings(
   const select = {
     ...profileColumns,
     id: true,
-    integrityCode: true,
+    integrity: true, integrityCode: true,
     node: true,
     state: true,
     sourceVmid: true,
@@ -61,8 +61,10 @@ async function readAccessFindings(
   if (!access) return undefined;
   const sources = await readRows(whereActsAsOriginal);
   const originals = sources.map(readProfile);
-  // Nobody is needed for a difference that a new copy is about to end.
-  const lasting = copies.filter((row) => !isMisplaced(row) || !updating.has(row.id));
+  // Nobody is needed for a difference that a new copy is about to end, or has ended.
+  const lasting = copies
+    .filter((row) => !isMisplaced(row) || !updating.has(row.id))
+    .filter(({ integrity, integrityCode }) => integrityCode !== 'LACKS_GRANT' || integrity === 'VERIFIED');
   const replicas = lasting.map((row) => {
     const isPrevious = row.state === 'PREVIOUS';
     const sourceVmid = isPrevious

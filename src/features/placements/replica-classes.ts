@@ -57,7 +57,7 @@ export function classifyReplicas<Item extends Replica>(
   const interim = usable
     .filter((replica) => isMisplaced(replica) && (facts.expectsReplica || !isExposed(replica)))
     .slice(0, Math.max(0, countNeededReplicas(facts) - wellPlaced.length));
-  const isServed = usable.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
+  const isServed = wellPlaced.length > 0 || facts.isServedByCopy || countNeededReplicas(facts) === 0;
   const classes = Object.groupBy(replicas, (replica): ReplicaClass => {
     const isRemovable = facts.integrity === 'VERIFIED' && !isEdited(replica);
     if (isUpToDate(replica) && isMisplaced(replica))
@@ -65,7 +65,10 @@ export function classifyReplicas<Item extends Replica>(
     if (isUpToDate(replica)) return isRemovable && surplus.includes(replica) ? 'surplus' : 'current';
     // This applies only after a rebuild. If only the settings differ, the replica is updated in place.
     const isRebuiltShared = facts.reachesSharedOriginal && replica.state === 'OUTDATED';
-    return isRemovable && (isServed || isRebuiltShared || isExposed(replica)) ? 'replaced' : 'outdated';
+    // A misplaced replica must not displace one that only waits for an update.
+    const hasInterim = usable.length > 0 && (isMisplaced(replica) || replica.state === 'OUTDATED');
+    const isDispensable = isServed || hasInterim || isRebuiltShared || isExposed(replica);
+    return isRemovable && isDispensable ? 'replaced' : 'outdated';
   });
   return { current: [], outdated: [], replaced: [], surplus: [], ...classes };
 }

@@ -101,6 +101,8 @@ const readIntegrityProblems: ProblemSource = async (store, clusterIds, clock) =>
     const { integrity: code, integrityDetail } = guest;
     // `readUntrustedOriginals` reports the originals that have a verdict.
     if (code === 'VERIFIED' || (code === 'UNTRUSTED' && guest.trustVerdict !== null)) return [];
+    // Such a replica has a successor, like one of an earlier build.
+    if (guest.integrityCode === 'LACKS_GRANT') return [];
     const cluster = clusters.find(({ id }) => id === guest.clusterId);
     const exclusion = findRepairExclusion(guest, cluster);
     const isLost = code === 'DISK_MISSING' && !guest.isReplica && guest.sourceClusterId === null;

@@ -70,7 +70,8 @@ function judge(
   permissions?: Permissions,
 ): Verdict | undefined {
   const standing = findStandingVerdict(original);
-  if (original.isOwn && !standing?.isMoved) return { state: 'ACCEPTED' };
+  const hasMoved = original.continuity === 'SAME_BUILD' && (standing ?? original.record?.verdict)?.isMoved;
+  if (original.isOwn && !hasMoved) return { state: 'ACCEPTED' };
   if (standing) {
     const verdict = reviewRename(original, standing, { context, permissions });
     return verdict && reviewMove(original, verdict, { context, permissions });
