@@ -40,13 +40,7 @@ export interface IntegrityContext {
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [
-  checkProof,
-  checkTrust,
-  checkRemoteTrust,
-  checkDataDisk,
-  checkCopy,
-];
+const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrust, checkDataDisk, checkCopy];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not

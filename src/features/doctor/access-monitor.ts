@@ -45,7 +45,8 @@ async function readAccessFindings(
   const select = {
     ...profileColumns,
     id: true,
-    integrity: true, integrityCode: true,
+    integrity: true,
+    integrityCode: true,
     node: true,
     state: true,
     sourceVmid: true,

@@ -164,7 +164,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const upToDate = [...wellPlaced, ...(misplaced ?? [])];
   const stale = replicas.filter((replica) => !isUpToDate(replica));
   const repairable = stale.filter(({ state }) => state === 'PRESENT');
-  const unusable = stale.find(isEdited) ?? repairable.find((replica) => !isMisplaced(replica)) ?? repairable[0] ?? stale[0];
+  const unusable =
+    stale.find(isEdited) ?? repairable.find((replica) => !isMisplaced(replica)) ?? repairable[0] ?? stale[0];
   const bestReplica = upToDate.find((replica) => !findUnusableReason(replica)) ?? upToDate[0] ?? unusable;
   const prefersReplica = original.hasStaleBase && upToDate.some((replica) => !findUnusableReason(replica));
   const guest = hasOriginal && !prefersReplica ? original : bestReplica;

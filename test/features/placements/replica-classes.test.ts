@@ -49,7 +49,12 @@ test.each([
   ['an exposed replica without a successor', 'replaced', [exposed], {}],
   ['a replica that lacks a grant', 'current', [lacking], {}],
   ['the same beside its successor', 'replaced', [lacking, intact], {}],
-  ['old settings beside a misplaced replica', 'outdated', [{ ...intact, integrity: 'OUTDATED' }, lacking], {}],
+  [
+    'old settings beside a misplaced replica',
+    'outdated',
+    [{ ...intact, integrity: 'OUTDATED' }, lacking],
+    {},
+  ],
   ['the only copy of an old build', 'outdated', [old], {}],
   ['an old build beside a new replica', 'replaced', [old, intact], {}],
   ['an old build beside the original', 'replaced', [old], { hasOriginal: true }],
