@@ -136,7 +136,7 @@ test('a run whose volumes are as they were listed scans once before it removes a
   );
   // Only a scan asks for the cluster's version.
   expect(planning.filter((request) => request === 'GET /api2/json/version')).toHaveLength(1);
-  expect(planning.some((request) => /content\?content=images$/.test(request))).toBe(true);
+  expect(planning.some((request) => request.endsWith('content?content=images'))).toBe(true);
 });
 
 test.each([0, -30])(

@@ -98,12 +98,12 @@ test("a day of scans reads each copy's firewall once, and so does a requested sc
     (await scan(minutes)).firewalls.filter((vmid) => vmid !== 100);
   const day: number[] = [];
   for (let count = 0; count < 24 * 12; count += 1) day.push(...(await readCopies(5)));
-  expect(day.toSorted()).toEqual(vmids);
+  expect(day.toSorted((a, b) => a - b)).toEqual(vmids);
 
   reader.note('request-made');
   expect(await readCopies(0)).toEqual([]);
   reader.note('scan-requested');
-  expect((await readCopies(0)).toSorted()).toEqual(vmids);
+  expect((await readCopies(0)).toSorted((a, b) => a - b)).toEqual(vmids);
   expect(await readCopies(0)).toEqual([]);
 });
 
@@ -117,7 +117,7 @@ test.each([
   // A due firewall would add a read, so each scan directly follows a verification by another process.
   for (let elapsed = 0; elapsed < minutes; elapsed += 10)
     reads.push(...(await scan(10, true)).configurations);
-  expect(reads.filter((vmid) => vmid !== 100).toSorted()).toEqual(vmids);
+  expect(reads.filter((vmid) => vmid !== 100).toSorted((a, b) => a - b)).toEqual(vmids);
   expect(reads.filter((vmid) => vmid === 100)).toHaveLength(minutes / 10);
 });
 
