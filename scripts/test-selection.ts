@@ -26,7 +26,7 @@ export const gateTests = {
   ],
   'the checks before anything is removed': [
     'features/removals/',
-    '{cli/confirmation,dashboard/confirmations}.',
+    '{cli/confirmation,dashboard/confirmations,dashboard/last-copies}.',
     'features/*/{safety-checks,*remov*,retention,protected-replicas}.',
     'features/families/handlers/',
     'features/replication/{excluded-replicas,restored-database,reused-vmid}.',

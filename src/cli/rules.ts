@@ -5,6 +5,7 @@ import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import { maxYamlBytes } from '../lib/input-limits.ts';
 import { decodeUtf8 } from '../lib/utf8.ts';
+import { plainMessages } from '../lib/validation.ts';
 import { parseYaml, YamlLimitError } from '../lib/yaml.ts';
 import { CommandFailed, UsageError } from './errors.ts';
 import { readInputBytes, type InputContext } from './input-file.ts';
@@ -26,6 +27,7 @@ export async function editPolicy(
     file === undefined
       ? changes.reduce<unknown>(applyChange, current)
       : await readRulesFile(file, 'INVALID_POLICY', context),
+    plainMessages,
   );
   if (result.success) return result.data;
   const issues = result.error.issues.map(

@@ -53,8 +53,6 @@ interface CliStep {
   readonly args: readonly (string | number)[];
   /** Whether it needs the server's files, so that it has no `--server`. */
   readonly isLocal?: boolean;
-  /** The templates that it deletes. */
-  readonly removes?: RemedyInputs['removeReplicas'];
 }
 
 /** Deletes a guest in Proxmox, unless its configuration has changed since the scan. */

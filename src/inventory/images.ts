@@ -2,6 +2,7 @@
  * An image is one disk content, which several templates can hold. These pure rules say which templates hold an image,
  * and whether a deletion would lose it. Requested removals, their steps and the remedies all use them.
  */
+import { lastCopiesCaution } from '../domain/last-copies.ts';
 import { actsAsOriginal, getTemplateRole } from '../domain/template-role.ts';
 import { splitNames } from '../proxmox/lenient-schemas.ts';
 import type { Availability } from './cloneable.ts';
@@ -133,6 +134,17 @@ export function findImageHolder(row: TemplateRow, facts: ImageFacts): TemplateRo
   return best;
 }
 
+/** Returns the VMIDs of the selected replicas whose image an intact template outside the selection preserves. */
+export function listDispensableReplicas(facts: ImageFacts): number[] {
+  const { templates, selected } = facts;
+  return templates
+    .filter((row) => selected.has(row.vmid) && getTemplateRole(row) === 'replica')
+    .flatMap((row) => {
+      const holder = findImageHolder(row, facts);
+      return !selected.has(holder.vmid) && isIntactCopy(holder) ? row.vmid : [];
+    });
+}
+
 /** A selected template whose image no remaining template preserves. */
 export interface ImageLoss {
   readonly vmid: number;
@@ -151,4 +163,12 @@ export function listImageLosses(facts: ImageFacts): ImageLoss[] {
       vmid: row.vmid,
       outOfReach: listHolders(row, remaining).filter((holder) => !isAvailable(holder, availability)),
     }));
+}
+
+/** Returns the caution for a deletion with these losses, without its final period. Undefined if nothing is lost. */
+export function describeImageLosses(losses: readonly ImageLoss[]): string | undefined {
+  if (losses.length === 0) return undefined;
+  const nodes = new Set(losses.flatMap(({ outOfReach }) => outOfReach).flatMap(({ node }) => node ?? []));
+  if (nodes.size === 0) return lastCopiesCaution;
+  return `${lastCopiesCaution}. Other copies on ${[...nodes].toSorted().join(', ')} do not count, because they are out of reach`;
 }

@@ -1,4 +1,5 @@
 import type { Webhook } from '../../prisma/types.ts';
+import { assertUnchanged } from '../domain/confirmation.ts';
 import { assertNoConflict } from '../domain/edits.ts';
 import { detectWebhookFormat } from '../domain/webhook-format.ts';
 import { explainUnknownCluster } from '../store/clusters.ts';
@@ -42,7 +43,7 @@ export interface WebhookService {
   /** Returns why an active webhook cannot receive messages, as far as that shows without sending one. */
   check(webhook: Webhook): Promise<string | undefined>;
   /** Deletes a webhook and its deliveries. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
-  remove(id: number): Promise<void>;
+  remove(id: number, expectedUrl?: string | null): Promise<void>;
   /** Sends a signed test message and returns the result. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
   test(id: number, signal?: AbortSignal): Promise<DeliveryOutcome>;
 }
@@ -56,7 +57,9 @@ export function createWebhookService(options: WebhookServiceOptions): WebhookSer
       const issue = webhook.active ? (findFormatIssue(webhook) ?? (await probe?.(webhook.url))) : undefined;
       return issue && `Messages cannot be delivered: ${issue}`;
     },
-    remove: async (id) => {
+    remove: async (id, expectedUrl) => {
+      const url = displayWebhookUrl(await requireWebhook(store.prisma, id));
+      assertUnchanged({ expectedDigest: expectedUrl }, url, `The URL of webhook ${id}`);
       const { count } = await store.prisma.webhook.deleteMany({ where: { id } });
       if (count === 0) throw webhookNotFoundError(id);
     },

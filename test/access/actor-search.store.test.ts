@@ -7,6 +7,7 @@ beforeAll(async () => {
   const data = ['alice', 'malice', 'Änn.Smith (ann)', 'API_TOKEN'].map((actor) => ({
     actor,
     action: actor === 'alice' ? 'createToken' : 'replicate',
+    tokenId: actor === 'malice' ? 3 : null,
     at: new Date(),
   }));
   await hub.store.prisma.auditEvent.createMany({ data });
@@ -21,6 +22,7 @@ test.each([
   ['actorContains: "ALI"', ['malice', 'alice']],
   ['actorContains: "äNN"', ['Änn.Smith (ann)']],
   ['actorContains: "_"', ['API_TOKEN']],
+  ['actorContains: "token 3"', ['malice']],
   ['actionContains: "TOKEN"', ['alice']],
   ['actionContains: "%"', []],
 ])('auditEvents(%s) finds %j', async (filter, actors) => {

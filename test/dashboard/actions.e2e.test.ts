@@ -103,6 +103,9 @@ describe('the dashboard', () => {
     await press(page, 'Save policy');
     await expect.poll(readSource).toBe('STORED');
     await other.getByText('A setting changed while you were editing').waitFor();
+    expect(await other.getByRole('button', { name: 'Save policy' }).isDisabled()).toBe(true);
+    await press(other, 'Use my value');
+    await other.getByRole('button', { name: 'Save policy' }).click({ trial: true });
     await other.context().close();
     await press(page, 'Reset policy');
     await pressInDialog(page, 'Reset policy');

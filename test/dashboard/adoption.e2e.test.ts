@@ -89,9 +89,10 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await dialog.getByRole('button', { name: 'Remove the copies', disabled: false }).waitFor();
   await protect('1');
   await dialog.getByRole('button', { name: 'Remove the copies' }).click();
-  await dialog.getByRole('alert').filter({ hasText: 'is protected' }).waitFor();
+  await dialog.getByRole('alert').filter({ hasText: 'has changed in the meantime' }).waitFor();
   // The next preview keeps both replicas, so there is nothing to confirm.
   await dialog.getByText('2 replicas would be kept').waitFor();
+  expect(await dashboard.hub().store.prisma.replicationRun.count({ where: { kind: 'REMOVAL' } })).toBe(0);
   expect(await dialog.getByRole('button', { name: 'Remove the copies' }).isDisabled()).toBe(true);
 
   await protect(null);
@@ -100,14 +101,12 @@ test('the replicas of a deleted original stay in the matrix until the problem re
   await overview.getByRole('button', { name: 'Remove the copies' }).click();
   await dialog.getByText('2 replicas would be removed').waitFor();
 
-  // Repeating a request returns its run, which is empty here. Only a new request removes the replicas.
+  // The lost request was refused, so repeating it removes the replicas.
   await protect('1');
   await loseNextResponse(overview, 'removeReplicas');
   await dialog.getByRole('button', { name: 'Remove the copies' }).click();
   await dialog.getByRole('alert').filter({ hasText: 'the outcome is unknown' }).waitFor();
   await protect(null);
-  await dialog.getByRole('button', { name: 'Remove the copies' }).click();
-  await dialog.getByRole('alert').filter({ hasText: 'No replica was removed' }).waitFor();
   await dialog.getByRole('button', { name: 'Remove the copies' }).click();
   await expect.poll(() => orphans.count()).toBe(0);
 });

@@ -1,6 +1,6 @@
 /** Tests what the dialogs say and do when the replicas of a deleted original are removed. */
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { buildWorld } from '../features/replication/support/small-world.ts';
 import { confirmDialog, findDialogButton, press, pressInDialog } from './support/buttons.ts';
@@ -55,11 +55,28 @@ test('a removal is refused if its replica becomes the last copy, and then has th
   expect(JSON.parse(policy).templates.exclude.names).toEqual(['template-9000']);
 });
 
+test('the approval of the last copies has the caution', async () => {
+  const { pendingRemoval } = dashboard.hub().store.prisma;
+  await destroy(9001);
+  const waiting = { clusterId: 'lab', name: 'copy', node: 'pve1', cause: 'ORPHANED', basis: '' };
+  const vmids = await listReplicas(9001);
+  await pendingRemoval.createMany({
+    data: vmids.map((vmid) => ({ ...waiting, vmid, passedGate: false, needsApproval: true })),
+  });
+  onTestFinished(async () => void (await pendingRemoval.deleteMany()));
+  await page.goto(`${dashboard.url}/clusters/lab`);
+  await press(page, 'Approve removals');
+  await findDialogButton(page, 'Approve deletion').click({ trial: true });
+  expect(await sheet().innerText()).toContain(caution);
+});
+
 test('the problem of a deleted original removes six replicas after a typed confirmation', async () => {
   expect(await listReplicas(9001)).toHaveLength(6);
-  await destroy(9001);
   await page.goto(dashboard.url);
-  await page.locator('.problems > li', { hasText: 'template-9001' }).getByText('Remove the copies').click();
+  await page
+    .locator('.problems > li', { hasText: 'template-9001' })
+    .getByRole('button', { name: 'Remove the copies' })
+    .click();
   await sheet().getByText('6 replicas would be removed').waitFor();
   expect(await sheet().getByText(caution).count()).toBe(1);
   expect(await sheet().innerText()).not.toContain('It removes');

@@ -33,6 +33,8 @@ const adoptDocument = graphql(`
         integrity
         integrityDetail
       }
+      effect
+      caution
       userErrors {
         code
         message
@@ -124,7 +126,7 @@ async function adoptTemplate(
         input: { ...input, confirm, expectedDigest: shown?.digest },
       });
     }
-    const { template, userErrors } = response.adoptTemplate;
+    const { template, effect, caution, userErrors } = response.adoptTemplate;
     throwOnUserErrors(userErrors);
     if (options.json || !template) {
       writeJson(context.stdout, template);
@@ -136,10 +138,12 @@ async function adoptTemplate(
       .filter((problem) => isCode(problem.code, 'ADOPTED_NOT_SELECTED') && problem.vmid === vmid)
       .map(({ message }) => message);
     if (integrityDetail !== null) warnings.push(`${name} (${vmid}) cannot be cloned yet. ${integrityDetail}`);
+    if (caution !== null) warnings.push(caution);
     const isCopy = isReplica || sourceVmid !== null;
     const role = isCopy ? `a copy of ${sourceVmid ?? 'a previous image'}` : 'an original';
     writeBlocks(context, [
       `Adopted ${name} (${vmid}) as ${role}.`,
+      ...(effect === null ? [] : [createNote(' ', effect)]),
       ...warnings.map((warning) => createNote(styled('yellow', '!'), warning)),
     ]);
   });

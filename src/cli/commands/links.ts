@@ -20,13 +20,17 @@ const pauseCommands = [
   {
     name: 'pause',
     description: 'stop planning transfers over a link until it is resumed',
-    document: graphql(mutation('pauseLink', 'link { fromClusterId toClusterId paused }')),
+    document: graphql(
+      mutation('pauseLink', 'link { fromClusterId toClusterId paused transfers { run { databaseId } } }'),
+    ),
     done: 'Paused',
   },
   {
     name: 'resume',
     description: 'resume a paused link',
-    document: graphql(mutation('resumeLink', 'link { fromClusterId toClusterId paused }')),
+    document: graphql(
+      mutation('resumeLink', 'link { fromClusterId toClusterId paused transfers { run { databaseId } } }'),
+    ),
     done: 'Resumed',
   },
 ];
@@ -60,10 +64,21 @@ export function registerLink(group: Command, context: CliContext): void {
       const { link } = await withApi(options, { ...context, needsClusters: true }, (api) =>
         mutate(api, document, input),
       );
-      if (options.json) writeJson(context.stdout, link);
-      else writeBlocks(context, [`${done} the link ${formatLinkName(input)}.`]);
+      const { transfers = [], ...state } = link ?? {};
+      const continuing = link?.paused ? describeQueuedTransfers(transfers) : [];
+      if (options.json) writeJson(context.stdout, state);
+      else writeBlocks(context, [`${done} the link ${formatLinkName(input)}.`, ...continuing]);
     });
   }
+}
+
+function describeQueuedTransfers(transfers: readonly { run: { databaseId: number } }[]): string[] {
+  if (transfers.length === 0) return [];
+  const runs = new Set(transfers.map(({ run }) => run.databaseId));
+  return [
+    'Queued transfers continue. To stop them, cancel their run:',
+    ...[...runs].map((number) => `  template-hub replicate cancel ${number}`),
+  ];
 }
 
 function addLinkFilterOptions(command: Command): Command {

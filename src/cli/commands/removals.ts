@@ -6,7 +6,7 @@ import { collectTemplates, type TemplateReference } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
-import { createNote } from '../output/text.ts';
+import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { clusterOption, locateCluster } from './clusters/locate.ts';
 import { selectCluster } from './clusters/view.ts';
@@ -58,9 +58,10 @@ const listDocument = graphql(
   [pendingFields],
 );
 
-const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalFields } digest'), [
-  pendingFields,
-]);
+const approveDocument = graphql(
+  mutation('approveRemovals', 'removals { ...PendingRemovalFields } caution digest'),
+  [pendingFields],
+);
 
 function describe(removals: readonly ResultOf<typeof pendingFields>[]): Block[] {
   return removals.flatMap(({ clusterId, vmid, name, node, cause, reason }) => [
@@ -91,10 +92,18 @@ async function approveRemovals(
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const clusterId = await locateCluster(api, references, { cluster: options.cluster, scan: true });
     const { vmids } = await resolveOriginals(api, references, { cluster: clusterId, scan: true });
-    const { removals, digest } = await mutate(api, approveDocument, { clusterId, vmids, dryRun: true });
+    const { removals, caution, digest } = await mutate(api, approveDocument, {
+      clusterId,
+      vmids,
+      dryRun: true,
+    });
     const subject = `the removal of ${pluralize(removals.length, 'template or replica', 'templates or replicas')} from cluster ${clusterId}`;
     if (removals.length > 0) {
-      if (!options.json) writeBlocks(context, describe(removals));
+      if (!options.json)
+        writeBlocks(context, [
+          ...describe(removals),
+          ...(caution ? [createNote(styled('yellow', '!'), caution)] : []),
+        ]);
       await confirmByName({ options, action: `approve ${subject}`, names: [clusterId] }, context);
       const confirmed = removals.map(({ vmid }) => vmid);
       await mutate(api, approveDocument, {

@@ -2,7 +2,6 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import {
   fail,
-  hadNoEffect,
   hasFailed,
   isStale,
   isUnknown,
@@ -56,7 +55,7 @@ export function useAction({ showsFailure = false }: ActionOptions = {}) {
     const isConflict = response.userErrors.some(({ code }) => code === 'IDEMPOTENCY_CONFLICT');
     const reworded = mayHaveTakenEffect.current ? toRepetitionOutcome(response) : response;
     const outcome = isConflict ? fail(conflictMessage) : reworded;
-    const isKeyUsed = isConflict || hadNoEffect(outcome) || !hasFailed(outcome);
+    const isKeyUsed = isConflict || !hasFailed(outcome);
     if (isKeyUsed) key.current = createKey();
     if (isUnknown(outcome)) mayHaveTakenEffect.current = true;
     else if (isKeyUsed || isStale(outcome)) mayHaveTakenEffect.current = false;

@@ -21,7 +21,9 @@ interface PreviewFeedbackProps {
 
 /** Shows that a preview is loading, or its errors and warnings. A preview that has failed can be repeated. */
 export function PreviewFeedback({ preview, failure = succeeded }: PreviewFeedbackProps) {
-  const canRepeat = useGeneralErrors(preview.userErrors).length > 0;
+  // An error at a field can have a cause outside the form too, such as a VMID that is in use.
+  const hasOtherCause = preview.userErrors.some(({ code = 'INVALID_INPUT' }) => code !== 'INVALID_INPUT');
+  const canRepeat = useGeneralErrors(preview.userErrors).length > 0 || hasOtherCause;
   return (
     <>
       {preview.isLoading && <p class="loading">Loading preview…</p>}

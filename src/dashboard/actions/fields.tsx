@@ -81,7 +81,13 @@ export function TextField(props: TextFieldProps) {
       {props.isMultiline ? (
         <textarea {...shared} rows={3} spellcheck={false} />
       ) : (
-        <input {...shared} type={type} inputMode={inputMode} list={choices && `${id}-choices`} />
+        <input
+          {...shared}
+          type={type}
+          max={type === 'date' ? '9999-12-31' : undefined}
+          inputMode={inputMode}
+          list={choices && `${id}-choices`}
+        />
       )}
       {choices && (
         <datalist id={`${id}-choices`}>

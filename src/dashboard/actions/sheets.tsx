@@ -20,7 +20,7 @@ export interface ActionRequest {
   readonly expectedDigest?: string | null;
 }
 
-interface ConfirmationProps {
+export interface ConfirmationProps {
   readonly title: string;
   /** Label of the submit button, which must name the action. */
   readonly start: string;
@@ -46,6 +46,14 @@ interface ActionSheetProps<Plan> extends ConfirmationProps {
   /** @param confirmed - The plan that the user saw. Undefined for a dry run. */
   submit(request: ActionRequest, confirmed?: Plan): Promise<PreviewResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
+}
+
+/** Maximum number of guests that a user can remove without typing a name to confirm. */
+const confirmationThreshold = 5;
+
+/** Returns the name that the user must type to remove `count` guests, if any. */
+export function findNameToConfirm(count: number, name: string): string | undefined {
+  return count > confirmationThreshold ? name : undefined;
 }
 
 const debounceMs = 500;

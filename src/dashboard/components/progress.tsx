@@ -77,7 +77,7 @@ function StepProgress({ run }: { run: RunRow }) {
       <ProgressBar percent={percent} label={`${nameRun(run)}, ${run.clusterId}`} />
       <p class="figures">
         {formatSteps(run)}
-        {Number(run.bytesTotal) > 0 && ' · '}
+        {(Number(run.bytesTotal) > 0 || run.estimatedEndAt !== null) && ' · '}
         <TransferStats {...run} />
       </p>
     </>

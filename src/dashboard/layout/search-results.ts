@@ -83,7 +83,8 @@ export async function findOnServer(text: string): Promise<SearchResult[]> {
   if (!text) return [];
   const number = parseNumber(text) ?? 0;
   const cluster = { OR: [{ configured: { eq: true } }, { lastScanAt: { isNull: false } }] };
-  const variables = { matching: { ...whereText(text), cluster }, number, id: String(number) };
+  const runId = parseNumber(text.replace(/^run /i, '')) ?? 0;
+  const variables = { matching: { ...whereText(text), cluster }, number, id: String(runId) };
   const { originals, copies, numbered, replicationRun } = await send(searchDocument, variables);
   const templates = [...numbered.nodes, ...originals.nodes, ...copies.nodes].flatMap(
     ({ name, versionedName, vmid, clusterId, node, role }) => {
@@ -104,7 +105,7 @@ export async function findOnServer(text: string): Promise<SearchResult[]> {
     ...(replicationRun ? [replicationRun] : []).map((run) => ({
       path: `/runs/${run.databaseId}`,
       name: nameRun(run),
-      id: run.databaseId,
+      id: number === runId ? runId : `run ${runId}`,
       detail: `run ${run.databaseId}, ${run.clusterId}`,
     })),
   ];

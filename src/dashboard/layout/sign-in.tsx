@@ -3,7 +3,7 @@ import { useAction } from '../actions/action.tsx';
 import { Feedback } from '../actions/feedback.tsx';
 import { Sheet } from '../components/sheet.tsx';
 import { hasFailed } from '../live/outcome.ts';
-import { findSignInOptions, signIn, type SignInOptions } from '../live/session.ts';
+import { findSignInOptions, session, signIn, type SignInOptions } from '../live/session.ts';
 
 /** Shows the sign-in form in front of the page, which it hides but preserves. */
 export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
@@ -16,9 +16,13 @@ export function SignIn({ onSignedIn }: { onSignedIn: () => void }) {
     event.preventDefault();
     if (!hasFailed(await run(() => signIn(token)))) onSignedIn();
   };
+  const wasSignedIn = session.state.value.data?.viewer.isAnonymous === false;
+  const reason = wasSignedIn
+    ? 'Your session has ended. Sign in again.'
+    : 'This server requires authentication.';
   return (
     <Sheet title="Sign in" layout="cover">
-      <p>{advice ?? 'This server requires authentication.'}</p>
+      <p>{advice ?? reason}</p>
       <form onSubmit={(event) => void submit(event)}>
         <label class="field">
           Token

@@ -5,12 +5,11 @@
 import type { DocumentNode } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 import { graphql } from './graphql.ts';
-import { fail, failWithoutEffect, toWarnings, type Outcome } from './outcome.ts';
+import { fail, toWarnings, type Outcome } from './outcome.ts';
 
 /** The input fields that change what a payload means. */
 export interface RuleInput {
   readonly dryRun?: boolean | null;
-  readonly excludeSources?: boolean | null;
 }
 
 export interface OutcomeRule<Payload = unknown> {
@@ -88,18 +87,15 @@ export const outcomeRules: Readonly<Partial<Record<string, OutcomeRule>>> = {
   ),
   removeReplicas: defineRule(
     graphql(
-      'fragment Outcome on RemoveReplicasPayload { run { databaseId stepsTotal } removalWarnings: warnings keep { name node reason } }',
+      'fragment Outcome on RemoveReplicasPayload { run { databaseId } removalWarnings: warnings keep { name node reason } }',
     ),
     // A removal skips blocked replicas without failing. A preview lists them as a part of its plan.
-    (payload, { dryRun, excludeSources }) => {
-      const { run, removalWarnings, keep } = payload;
+    (payload, { dryRun }) => {
+      const { removalWarnings, keep } = payload;
       const kept = dryRun
         ? []
         : keep.map(({ name, node, reason }) => `${name} on ${node} is kept: ${reason}`);
-      // A repeated request returns its first run with a new plan, so only the run tells what is removed.
-      return run?.stepsTotal === 0 && !excludeSources
-        ? failWithoutEffect(['No replica was removed.', ...kept].join('\n'))
-        : { ...readRun(payload), warnings: [...removalWarnings, ...kept] };
+      return { ...readRun(payload), warnings: [...removalWarnings, ...kept] };
     },
   ),
   recoverTemplate: defineRule(

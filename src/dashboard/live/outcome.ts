@@ -4,7 +4,7 @@
 export interface FieldError {
   readonly field: readonly string[] | null;
   readonly message: string;
-  /** A `UserErrorCode`, the code of a `RequestError`, or `NO_EFFECT`. */
+  /** A `UserErrorCode`, or the code of a `RequestError`. */
   readonly code?: string;
   readonly commands?: readonly string[];
 }
@@ -38,16 +38,6 @@ export function isStale({ userErrors }: Outcome): boolean {
 /** Returns whether a request has failed in a way that does not tell whether it took effect. */
 export function isUnknown({ userErrors }: Outcome): boolean {
   return userErrors.some(({ code }) => code === 'OUTCOME_UNKNOWN');
-}
-
-/** Returns the outcome of a request that the server has accepted, but that has changed nothing. */
-export function failWithoutEffect(message: string): Outcome {
-  return { userErrors: [{ code: 'NO_EFFECT', message, field: null }] };
-}
-
-/** Returns whether the server has accepted a request that changed nothing. Its idempotency key is used up. */
-export function hadNoEffect({ userErrors }: Outcome): boolean {
-  return userErrors.some(({ code }) => code === 'NO_EFFECT');
 }
 
 const repetitionMessage =

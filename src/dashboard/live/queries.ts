@@ -18,6 +18,8 @@ export interface LiveQueryOptions<Data> {
   fetch(onPartial: (part: Data) => void): Promise<Data>;
   /** Entity types whose changes invalidate the data. */
   readonly kinds: readonly ActivityKind[];
+  /** Whether the data changes without an event, so that it must be polled. */
+  readonly isPolled?: boolean;
   /** Applies a stream event to the data. Returns undefined if the data must be refetched instead. */
   patch?(data: Data, activity: Activity): Data | undefined;
   /** Reuses unchanged objects from the previous result to avoid re-rendering them. */
@@ -38,6 +40,8 @@ const refetchDelayMs = 1000;
 
 /** Stopped scans and an unwritable database cause no event, so queries about clusters are also polled. */
 const clusterPollMs = 5 * 60_000;
+
+const pollMs = 10_000;
 
 interface ActiveQuery {
   onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
@@ -108,7 +112,8 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
       } else if (kinds.some((kind) => changedKinds.has(kind))) scheduleRefetch();
     },
   };
-  const poll = kinds.includes('clusters') ? setInterval(scheduleRefetch, clusterPollMs) : undefined;
+  const pollInterval = options.isPolled ? pollMs : kinds.includes('clusters') && clusterPollMs;
+  const poll = pollInterval ? setInterval(scheduleRefetch, pollInterval) : undefined;
   activeQueries.add(self);
   if (!options.isDeferred) void refetch();
   return {
@@ -154,7 +159,7 @@ export function useLiveQuery<Data>(
   return query;
 }
 
-export type RefreshOptions<Data> = Pick<LiveQueryOptions<Data>, 'kinds' | 'patch'>;
+export type RefreshOptions<Data> = Pick<LiveQueryOptions<Data>, 'kinds' | 'patch' | 'isPolled'>;
 
 /** Runs a GraphQL query and keeps the result up to date while the component is mounted. */
 export function useQuery<Data, Variables extends object>(

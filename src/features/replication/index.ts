@@ -64,6 +64,7 @@ export { observeAndProve, scanOnce } from './scan.ts';
 export { createScheduler } from './scheduler.ts';
 export { createReplicator } from './service.ts';
 export type {
+  AdoptionResult,
   BasePlan,
   ApprovalRequest,
   DeferredRemoval,

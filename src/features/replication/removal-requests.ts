@@ -11,8 +11,14 @@ import {
 } from '../../guests/index.ts';
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { readAvailability } from '../../inventory/cloneable.ts';
-import { findLastCopies } from '../../inventory/images.ts';
-import { findLostSourceName, readLostProfile } from '../../inventory/lineage/adoption.ts';
+import {
+  describeImageLosses,
+  findLastCopies,
+  listDispensableReplicas,
+  listImageLosses,
+  type ImageFacts,
+} from '../../inventory/images.ts';
+import { findLostSourceName, readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
 import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -34,7 +40,7 @@ import { readPlanInput } from './plan-input.ts';
 import { listBaseCopyWarnings } from './plan/base-removals.ts';
 import { describeHosts, type PlanContext } from './plan/context.ts';
 import { listExcludedReplicas } from './plan/excluded-replicas.ts';
-import { planExclusion } from './plan/exclusion.ts';
+import { planExclusion, type Exclusion } from './plan/exclusion.ts';
 import { describeLastCopy, listRemaining, type RemainingFacts } from './plan/remaining.ts';
 import {
   isOnStorage,
@@ -50,6 +56,8 @@ import { scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
+
+const noExclusion: Exclusion = { names: [], warnings: [] };
 
 const exclusionRequest = z.union([
   z.object({ excluded: z.literal(true) }),
@@ -97,19 +105,15 @@ export async function removeReplicas(
   const removed = toVmids(remove);
   const { storage } = selection;
   const retirement = context && storage ? { context, storage, facts, removed, lastCopies } : undefined;
-  const sources = excludeSources ? listSources(selection, selected, templates) : [];
-  const exclusion = planExclusion(sources, templates.filter(actsAsOriginal));
+  const exclusion = excludeSources ? planSourceExclusion(selection, selected, templates) : noExclusion;
+  const images = { templates, availability, selected: removed };
+  const loss = describeImageLosses(listImageLosses(images));
+  const caution = loss && `${loss}.`;
   const warnings = [
+    ...(caution ? [caution] : []),
     ...exclusion.warnings,
     ...(retirement && !excludeSources ? listStorageWarnings(retirement) : []),
-    ...listLostNames(templates, removed).map(
-      ({ name, nodes }) =>
-        `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
-    ),
-    ...templates
-      .filter(({ vmid, state }) => state === 'PREVIOUS' && removed.has(vmid))
-      .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`),
-    ...listBaseCopyWarnings({ templates, availability, selected: removed }),
+    ...listLossWarnings(images),
   ];
   const remaining = retirement
     ? listStayingOnStorage(retirement, await readStudentGuests(cluster, retirement))
@@ -117,20 +121,31 @@ export async function removeReplicas(
         ...listRemaining(facts, selection, toVmids([...selected, ...unverified])),
         ...removable.flatMap((copy) => (lastCopies.has(copy.vmid) ? describeLastCopy(copy, clusterId) : [])),
       ];
-  // A previewed replica whose removal is blocked by now is skipped, as it would be in the run.
-  const named = request.previewedVmids ? toVmids(confirmed) : removed;
+  // A replica that is already gone still gets a step, which deletes its record.
+  const kept = new Set([...toVmids(keep), ...lastCopies]);
+  const queued = targets.filter(({ vmid }) => !kept.has(vmid));
+  // A previewed replica whose removal is blocked by now is skipped, as it would be in the run, unless that leaves none.
+  const named = request.previewedVmids && queued.length > 0 ? toVmids(confirmed) : removed;
+  const lost = keepsLastCopy ? [] : listImageLosses({ ...images, selected: named });
   const effects = digest([
     templates
       .filter(({ vmid }) => named.has(vmid))
       .map(({ id, generation, state }) => [id, generation, keepsLastCopy || state]),
+    lost.map(({ vmid }) => vmid),
     exclusion.names,
   ]);
   const removals = describeRemovals({ remove, keep: [...keep, ...unverified] });
-  const preview = { ...removals, remaining, warnings, digest: effects };
+  const preview = {
+    ...removals,
+    remaining,
+    warnings,
+    caution,
+    excludedNames: exclusion.names,
+    digest: effects,
+  };
   if (dryRun) return preview;
-  // A replica that is already gone still gets a step, which deletes its record.
-  const kept = new Set([...toVmids(keep), ...lastCopies]);
-  const queued = targets.filter(({ vmid }) => !kept.has(vmid));
+  // A replica that was confirmed without the caution stays if it becomes the last copy before its step runs.
+  const guarded = request.expectedDigest ? listDispensableReplicas(images) : [];
   const unconfirmed = findConfirmationError({ count: queued.length, name: clusterId, confirm });
   if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
   const run = await submitRun(engine, {
@@ -140,13 +155,32 @@ export async function removeReplicas(
     idempotencyKey,
     request: { ...selection, ...(excludeSources && { excludeSources }) },
     steps: queued.map((replica) =>
-      toNewStep(toRemoveStepSpec(replica, createToken(engine.random), { keepsLastCopy })),
+      toNewStep(
+        toRemoveStepSpec(replica, createToken(engine.random), {
+          keepsLastCopy: keepsLastCopy || guarded.includes(replica.vmid),
+        }),
+      ),
     ),
     // A repeated request returns its run without this check, although that run has changed the replicas.
     onCreated: async () => assertUnchanged(request, effects, 'The selection of replicas'),
   });
   if (excludeSources) await excludeTemplates(engine, clusterId, exclusion.names);
   return { ...preview, run };
+}
+
+/** Warns of the names, previous images and copies of class bases that go with the selected replicas. */
+function listLossWarnings(facts: ImageFacts): string[] {
+  const { templates, selected } = facts;
+  return [
+    ...listLostNames(templates, selected).map(
+      ({ name, nodes }) =>
+        `This deletes the name ${name} on ${nodes.join(', ')}. Tools that clone this name there will fail.`,
+    ),
+    ...templates
+      .filter(({ vmid, state }) => state === 'PREVIOUS' && selected.has(vmid))
+      .map((row) => `${formatTemplate(row)} is a previous image, and cannot be made again.`),
+    ...listBaseCopyWarnings(facts),
+  ];
 }
 
 function toVmids(guests: readonly { vmid: number }[]): Set<number> {
@@ -191,16 +225,21 @@ async function readRemainingFacts(engine: ReplicationRuntime, clusterId: string)
 }
 
 /**
- * Lists the VMIDs of the originals whose replicas are being removed, so that the policy can exclude them. An orphan's
- * source is omitted, because another template may have its VMID by now.
+ * Plans the exclusion of the originals whose replicas are being removed. An orphan gives the name that its original
+ * had, because another template may have that VMID by now.
  */
-function listSources(
+function planSourceExclusion(
   { sourceVmids }: ReplicaSelection,
   selected: readonly RequestedRemoval[],
   templates: readonly Template[],
-): readonly number[] {
-  const orphans = new Set(templates.flatMap(({ vmid, state }) => (state === 'ORPHANED' ? vmid : [])));
-  return sourceVmids ?? selected.flatMap(({ vmid, sourceVmid }) => (orphans.has(vmid) ? [] : sourceVmid));
+): Exclusion {
+  const vmids = toVmids(selected);
+  const replicas = templates.filter((row) => vmids.has(row.vmid) && getTemplateRole(row) === 'replica');
+  const orphans = replicas.filter(({ state }) => state === 'ORPHANED');
+  const sources =
+    sourceVmids ??
+    replicas.flatMap(({ state, sourceVmid }) => (state === 'ORPHANED' ? [] : (sourceVmid ?? [])));
+  return planExclusion(sources, templates.filter(actsAsOriginal), orphans.map(readLostName));
 }
 
 /**

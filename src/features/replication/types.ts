@@ -7,6 +7,7 @@ import type { ScanSubject } from '../../inventory/scan/subject.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { ClusterScanned, GuestKind, RunRow, RunTrigger } from '../../jobs/index.ts';
 import type { ClusterSnapshot, EffectivePolicy, PlacementStatus } from '../placements/index.ts';
+import type { AdoptionEffects } from './plan/adoption-effects.ts';
 import type {
   BaseRegistration,
   GateBlockerCode,
@@ -156,8 +157,12 @@ export interface RemainingGroup {
 
 export interface RemovalResult extends Digested {
   remaining: RemainingGroup[];
-  /** Consequences to show before the removal is confirmed. */
+  /** Consequences to show before the removal is confirmed, beginning with `caution`. */
   warnings: string[];
+  /** Set if the removal deletes the last copies of an image. */
+  caution?: string;
+  /** The names that `excludeSources` adds to the policy. */
+  excludedNames: string[];
   /** The queued run, which attempts only the removals in `remove`. Undefined for a dry run. */
   run?: RunRow;
   remove: ReplicaRemoval[];
@@ -254,7 +259,7 @@ export interface Replicator {
   /** Queues the removal of replicas and reports any that cannot be removed yet. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
-  adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
+  adoptTemplate(request: AdoptionRequest): Promise<AdoptionResult>;
   /** Discards the manual edits to a copy, and returns the run that repairs the copy. @throws {JobError} */
   discardTemplateEdits(request: DiscardEditsRequest): Promise<RunRow>;
   /** Makes an original again from a kept copy. @throws {JobError} */
@@ -292,6 +297,11 @@ export interface AdoptionRequest extends Confirmed {
   asCopy?: boolean;
   /** The template's VMID, which confirms `asCopy`. */
   confirm?: string;
+  dryRun?: boolean;
+}
+
+export interface AdoptionResult extends AdoptionEffects, Partial<Digested> {
+  readonly template: TemplateRow;
 }
 
 /** Which image to recover, and what overrides the record of its original. */

@@ -6,7 +6,7 @@ import type { Problem } from '../../domain/problem.ts';
 import { createRemedy, isMutation, type Remedy, type RemedyStep } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { availabilityColumns, type Availability } from '../../inventory/cloneable.ts';
-import { isIntactCopy, listImageLosses, type ImageLoss } from '../../inventory/images.ts';
+import { describeImageLosses, isIntactCopy, listImageLosses } from '../../inventory/images.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import { addSentence } from './problem.ts';
@@ -44,11 +44,11 @@ async function readInventory(prisma: Database, clusterIds: string[]): Promise<In
 }
 
 /**
- * Puts the remedies that displace an intact original after the others, and those that delete last copies at the end,
- * with a caution that says so. If there are no others, advice without steps comes first.
+ * Puts the remedies that displace an intact original after the others, and those that delete last copies at the end.
+ * If there are no others, advice without steps comes first.
  */
 export function orderRemedies(remedies: readonly Remedy[]): Remedy[] {
-  const ordered = remedies.toSorted((a, b) => rankRisk(a) - rankRisk(b)).map(warnOfLoss);
+  const ordered = remedies.toSorted((a, b) => rankRisk(a) - rankRisk(b));
   if (!ordered[0] || rankRisk(ordered[0]) === 0) return ordered;
   return [createRemedy('Leave it as it is until you know which images are still needed'), ...ordered];
 }
@@ -58,13 +58,7 @@ function rankRisk({ deletesLastCopies, displacesOriginal }: Remedy): number {
   return displacesOriginal ? 1 : 0;
 }
 
-function warnOfLoss(remedy: Remedy): Remedy {
-  if (!remedy.deletesLastCopies) return remedy;
-  const warning = 'This deletes the last copies of an image in this cluster, and cannot be undone';
-  return { ...remedy, caution: addSentence(warning, remedy.caution) };
-}
-
-/** Marks a remedy that deletes last copies or an intact original. `clusterId` is that of its problem. */
+/** Marks a remedy that deletes an intact original or, with a caution, last copies. `clusterId` is that of its problem. */
 export function assessRemedy(
   remedy: Remedy,
   clusterId: string | null,
@@ -82,24 +76,16 @@ export function assessRemedy(
       selected: new Set(deleted.flatMap((row) => (row.clusterId === cluster.id ? row.vmid : []))),
     }),
   );
-  const outOfReach = describeOutOfReach(losses);
+  const caution = describeImageLosses(losses);
   const displacesOriginal = deleted.some((row) => getTemplateRole(row) === 'original' && isIntactCopy(row));
   return {
     ...remedy,
-    ...(losses.length > 0 && { deletesLastCopies: true }),
-    ...(outOfReach && { caution: addSentence(outOfReach, remedy.caution) }),
+    ...(caution && { deletesLastCopies: true, caution: addSentence(caution, remedy.caution) }),
     ...(displacesOriginal && { displacesOriginal }),
   };
 }
 
-function describeOutOfReach(losses: readonly ImageLoss[]): string | undefined {
-  const nodes = new Set(losses.flatMap(({ outOfReach }) => outOfReach).flatMap(({ node }) => node ?? []));
-  if (nodes.size === 0) return undefined;
-  return `Other copies on ${[...nodes].toSorted().join(', ')} do not count, because they are out of reach`;
-}
-
 function findDeletion(step: RemedyStep, clusterId: string | null) {
   if (step.kind === 'DESTROY') return { clusterId, vmids: [step.guest.vmid] };
-  if (step.kind === 'CLI') return step.removes;
   return isMutation(step, 'removeReplicas') || isMutation(step, 'approveRemovals') ? step.input : undefined;
 }

@@ -2,7 +2,7 @@
 import type { PendingRemoval } from '../../../prisma/types.ts';
 import { isCode, parseProblemCode } from '../../domain/problem-codes.ts';
 import { createProblem, type Problem } from '../../domain/problem.ts';
-import type { Remedy } from '../../domain/remedy.ts';
+import { mutationStep, type Remedy } from '../../domain/remedy.ts';
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { readLostName } from '../../inventory/lineage/adoption.ts';
 import { parseProfile } from '../../inventory/lineage/profile.ts';
@@ -11,7 +11,7 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { readEvaluation } from '../placements/index.ts';
 import { formatGuest, type ProblemSource } from './problem.ts';
 import { readImagesOf, suggestRecovery } from './recoveries.ts';
-import { adoptAsOriginal, createRemovalStep } from './template-remedies.ts';
+import { adoptAsOriginal } from './template-remedies.ts';
 
 const common = { kind: 'PENDING_APPROVAL', subject: 'removals', title: 'Removal needs approval' } as const;
 
@@ -102,6 +102,6 @@ function findAdoptableCopy(templates: readonly TemplateRow[]): TemplateRow | und
 
 function createApproval(clusterId: string, guests: readonly { vmid: number }[]): Remedy {
   const vmids = guests.map(({ vmid }) => vmid);
-  const steps = [createRemovalStep('approveRemovals', clusterId, vmids)];
+  const steps = [mutationStep('approveRemovals', { clusterId, vmids })];
   return { label: 'Approve removal', caution: `It removes ${vmids.join(', ')}`, steps };
 }

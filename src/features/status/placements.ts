@@ -140,7 +140,7 @@ function findMissingCopy(original: Source, placement: NodePlacement): MissingCop
 const pendingStatuses = ['MISSING', 'WAITING', 'IN_PROGRESS'] as const;
 const troubledStatuses = ['FAILED', 'BLOCKED', 'OUTDATED'] as const;
 
-const policyAdvice = `Correct the name in the clusters file. ${reloadHint} If this command shows a saved policy, edit that in the dashboard instead`;
+const policyAdvice = `Correct the name in the dashboard's policy editor, or in the clusters file if the policy comes from there. ${reloadHint} This command shows which policy applies`;
 
 /** Reports the blocked removals of a cluster, and the warnings about its policy and its planned copies. */
 function listPlanProblems({ id, blockers, policyWarnings }: ClusterEvaluation): Problem[] {

@@ -8,7 +8,6 @@ import {
   type Remedy,
   type RemedyStep,
 } from '../../domain/remedy.ts';
-import { maxUnconfirmedRemovals } from '../../guests/index.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { formatReplicaName } from '../placements/index.ts';
 import { createScanRemedy } from './causes.ts';
@@ -51,22 +50,8 @@ export function createRemoveRemedy(label: string, replicas: readonly Replica[], 
   const deleted = source ? [source, ...unmarked] : unmarked;
   const vmids = replicas.filter((row) => !unmarked.includes(row)).map(({ vmid }) => vmid);
   if (vmids.length === 0) return createDeleteRemedy(label, deleted);
-  const removal = createRemovalStep('removeReplicas', replicas[0]?.clusterId ?? '', vmids);
+  const removal = mutationStep('removeReplicas', { clusterId: replicas[0]?.clusterId ?? '', vmids });
   return { caution: `It removes ${vmids.join(', ')}`, ...createDeleteRemedy(label, deleted, removal) };
-}
-
-const removalCommands = { removeReplicas: ['replicate', 'remove'], approveRemovals: ['removal', 'approve'] };
-
-/** A large removal needs a typed confirmation. The command asks for it, but a button cannot. */
-export function createRemovalStep(
-  mutation: keyof typeof removalCommands,
-  clusterId: string,
-  vmids: readonly number[],
-): RemedyStep {
-  const input = { clusterId, vmids };
-  if (vmids.length <= maxUnconfirmedRemovals) return mutationStep(mutation, input);
-  const args = [...removalCommands[mutation], ...vmids, '--cluster', clusterId];
-  return { kind: 'CLI', args, removes: input, isDestructive: true };
 }
 
 /** Renames a template in Proxmox to `<name>-<vmid>`, which releases its name. */

@@ -123,7 +123,7 @@ function suggestAdoption({ clusterId, vmid, pool }: TemplateRow): Remedy {
   const rebuilds = pool === null ? '' : `, and so are its rebuilds and later versions in pool ${pool}`;
   return {
     label: 'If you trust its content, adopt it',
-    caution: `Template ${vmid} is then used and copied under its name${rebuilds}`,
+    caution: `Template ${vmid} is then trusted${rebuilds}`,
     steps: [mutationStep('adoptTemplate', { clusterId: clusterId ?? '', vmid })],
   };
 }

@@ -1,4 +1,11 @@
-import { getOperationAST, GraphQLError, Kind, type ExecutionArgs, type ExecutionResult } from 'graphql';
+import {
+  getOperationAST,
+  GraphQLError,
+  Kind,
+  type ExecutionArgs,
+  type ExecutionResult,
+  type OperationDefinitionNode,
+} from 'graphql';
 import type { Plugin } from 'graphql-yoga';
 import type { Clock } from '../../lib/clock.ts';
 import type { GraphqlContext } from '../context.ts';
@@ -24,7 +31,9 @@ export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
         const limit = timeLimits[isSlow ? 'mutation' : kind];
         const stop = new AbortController();
         const release = deadlines.watch(limit - waitedMs, () =>
-          stop.abort(timeoutError(kind, limit, isSlow)),
+          stop.abort(
+            timeoutError(isDryRun(operation, args) ? 'query' : kind, limit, isSlow || kind === 'mutation'),
+          ),
         );
         const onDisconnect = () => stop.abort(disconnectError());
         // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
@@ -43,6 +52,16 @@ export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
       });
     },
   };
+}
+
+/** Returns whether an operation has one field, whose input is a variable with `dryRun` set. */
+function isDryRun(
+  operation: OperationDefinitionNode | null | undefined,
+  { variableValues }: ExecutionArgs,
+): boolean {
+  const [field, ...others] = operation?.selectionSet.selections ?? [];
+  const value = field?.kind === Kind.FIELD && others.length === 0 ? field.arguments?.[0]?.value : undefined;
+  return value?.kind === Kind.VARIABLE && Object(variableValues?.[value.name.value]).dryRun === true;
 }
 
 function disconnectError(): GraphQLError {

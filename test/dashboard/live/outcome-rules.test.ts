@@ -54,14 +54,11 @@ test('pages leave errors, warnings and toasts to the shared components', () => {
   expect(withActions.filter(({ text }) => ownHandling.test(text)).map(({ file }) => file)).toEqual([]);
 });
 
-test('a removal whose run is empty has failed, and one that skips a replica has a warning', () => {
-  const kept = [{ name: 'noble', node: 'pve2', reason: 'It is protected.' }];
-  const read = (stepsTotal: number, keep: object[], input = {}) => {
-    const payload = { userErrors: [], run: { databaseId: 7, stepsTotal }, removalWarnings: [], keep };
-    return outcomeRules['removeReplicas']?.read(payload, input);
-  };
-  expect(read(0, kept)?.userErrors).toMatchObject([{ code: 'NO_EFFECT' }]);
-  expect(read(0, [])?.userErrors).toMatchObject([{ code: 'NO_EFFECT' }]);
-  expect(read(0, [], { excludeSources: true })).toEqual({ runNumbers: [7], warnings: [] });
-  expect(read(1, kept)).toEqual({ runNumbers: [7], warnings: [expect.stringContaining('protected')] });
+test('a removal that skips a replica has a warning', () => {
+  const keep = [{ name: 'noble', node: 'pve2', reason: 'It is protected.' }];
+  const payload = { userErrors: [], run: { databaseId: 7 }, removalWarnings: [], keep };
+  expect(outcomeRules['removeReplicas']?.read(payload, {})).toEqual({
+    runNumbers: [7],
+    warnings: [expect.stringContaining('protected')],
+  });
 });

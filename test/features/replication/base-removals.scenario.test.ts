@@ -91,7 +91,10 @@ test("a recovery names a deleted base's copies, and their removal warns of the l
   }
   expect((await lab.preview(`${first}`)).warnings).toEqual([]);
   await lab.type(`replicate remove ${first} --yes`);
-  expect((await lab.preview(`${last}`)).warnings).toEqual([expect.stringContaining('last copy')]);
+  expect((await lab.preview(`${last}`)).warnings).toEqual([
+    expect.stringContaining('last copies of an image'),
+    expect.stringContaining('full clone'),
+  ]);
   await lab.type(`replicate remove ${last} --yes`);
   expect(lab.listCopies()).toEqual([]);
 });

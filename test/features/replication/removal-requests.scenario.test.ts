@@ -84,3 +84,13 @@ test('replicas are not selected if the account sees no guests', async () => {
   await simulator.control({ do: 'set-acl', acl: { path: '/vms', id: user, role: 'NoAccess' } });
   await expect(remove({ all: true })).rejects.toMatchObject({ code: 'CLUSTER_UNREACHABLE' });
 });
+
+test('a replica that was confirmed without the caution stays if it becomes the last copy while it waits', async () => {
+  const lab = await replicate();
+  const { digest, caution } = (await lab.remove({ vmids: [100], dryRun: true })) ?? {};
+  expect(caution).toBeUndefined();
+  await lab.remove({ vmids: [100], expectedDigest: digest });
+  await lab.simulator.control({ do: 'remove-guest', vmid: 9000 });
+  await lab.settle(lab.boot());
+  expect(await lab.listQueued()).toMatchObject([{ vmid: 100, errorCode: 'LAST_COPY' }]);
+});

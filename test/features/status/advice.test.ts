@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { cliStep, createRemedy, type Remedy } from '../../../src/domain/remedy.ts';
+import { cliStep, createRemedy, mutationStep, type Remedy } from '../../../src/domain/remedy.ts';
 import { assessRemedy, orderRemedies } from '../../../src/features/status/advice.ts';
-import { createDeleteRemedy, createRemovalStep } from '../../../src/features/status/template-remedies.ts';
+import { createDeleteRemedy } from '../../../src/features/status/template-remedies.ts';
 import type { TemplateRow } from '../../../src/inventory/template-rows.ts';
 import { templateRow } from '../../inventory/support/template-row.ts';
 
@@ -34,12 +34,6 @@ describe('orderRemedies', () => {
     expect(
       orderRemedies(remedies).map((remedy) => (remedy.steps.length > 0 ? remedy.label : 'advice')),
     ).toEqual(expected);
-  });
-
-  test('adds the loss of last copies to the caution', () => {
-    const [first, second] = orderRemedies([safe, { ...lose, caution: 'Own caution' }]);
-    expect(first).toEqual(safe);
-    expect(second?.caution).toMatch(/last copies.*Own caution/);
   });
 });
 
@@ -107,7 +101,7 @@ describe('assessRemedy', () => {
     const remedy = { ...createDeleteRemedy('Delete', [orphan(101)]), caution: 'Own caution' };
     const assessed = assess(remedy, [orphan(101), orphan(102, { node: 'silent' })]);
     expect(assessed.deletesLastCopies).toBe(true);
-    expect(assessed.caution).toMatch(/silent.*Own caution/);
+    expect(assessed.caution).toMatch(/last copies.*silent.*Own caution/);
   });
 
   test('marks the deletion of an intact original that has replicas', () => {
@@ -116,18 +110,16 @@ describe('assessRemedy', () => {
   });
 
   test.each([
-    ['removeReplicas', 2, 'MUTATION'],
-    ['removeReplicas', 50, 'CLI'],
-    ['approveRemovals', 2, 'MUTATION'],
-    ['approveRemovals', 50, 'CLI'],
-  ] as const)('sees that %s covers all %i copies', (mutation, length, kind) => {
+    ['removeReplicas', 2],
+    ['approveRemovals', 50],
+  ] as const)('sees that %s covers all %i copies', (mutation, length) => {
     const vmids = Array.from({ length }, (_, index) => 101 + index);
-    const remedy = createRemedy('Remove', createRemovalStep(mutation, 'lab', vmids));
+    const remedy = createRemedy('Remove', mutationStep(mutation, { clusterId: 'lab', vmids }));
     expect(
       assess(
         remedy,
         vmids.map((vmid) => orphan(vmid)),
       ),
-    ).toMatchObject({ deletesLastCopies: true, steps: [{ kind }] });
+    ).toMatchObject({ deletesLastCopies: true });
   });
 });

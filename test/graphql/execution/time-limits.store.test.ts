@@ -1,4 +1,10 @@
-import { GraphQLInt, GraphQLObjectType, GraphQLSchema, type GraphQLFieldConfig } from 'graphql';
+import {
+  GraphQLInt,
+  GraphQLObjectType,
+  GraphQLScalarType,
+  GraphQLSchema,
+  type GraphQLFieldConfig,
+} from 'graphql';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemCaller } from '../../../src/access/caller.ts';
 import { familyChannels } from '../../../src/features/families/channel-source.ts';
@@ -23,6 +29,7 @@ function createStuckYoga() {
   const signals: (AbortSignal | undefined)[] = [];
   const stuck: GraphQLFieldConfig<unknown, GraphqlContext> = {
     type: GraphQLInt,
+    args: { input: { type: new GraphQLScalarType({ name: 'Input' }) } },
     resolve: (_parent, _args, _context, { getAbortSignal }) => {
       signals.push(getAbortSignal());
       return new Promise(() => undefined);
@@ -45,7 +52,11 @@ function createStuckYoga() {
     requestId: 'test',
   });
   const execute = (source: string, signal?: AbortSignal) =>
-    executeDocument(yoga, { source, variables: {}, context: { ...context, signal } });
+    executeDocument(yoga, {
+      source,
+      variables: { input: { dryRun: true } },
+      context: { ...context, signal },
+    });
   return { clock, execute, signals };
 }
 
@@ -53,6 +64,7 @@ test.each([
   ['query { stuck }', timeLimits.query, 'REQUEST_TIMEOUT'],
   ['query { templateClones }', timeLimits.mutation, 'REQUEST_TIMEOUT'],
   ['mutation { stuck }', timeLimits.mutation, 'OUTCOME_UNKNOWN'],
+  ['mutation ($input: Input) { stuck(input: $input) }', timeLimits.mutation, 'REQUEST_TIMEOUT'],
 ])('the server aborts a %s that exceeds its time limit', async (document, limit, code) => {
   const { clock, execute, signals } = createStuckYoga();
   const response = execute(document);

@@ -1,9 +1,11 @@
 import type { Command } from 'commander';
+import { lastCopiesCaution } from '../../../domain/last-copies.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation } from '../../api/graphql.ts';
 import { confirmByName, offer } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
+import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { describeLostAliases } from './aliases.ts';
 
@@ -35,6 +37,8 @@ async function removeFamily(api: ApiClient, name: string, options: RemoveOptions
   const deleteTemplates =
     hasBuilt &&
     (options.deleteTemplates ?? (await offer('Also delete the templates that it built?', options, context)));
+  if (deleteTemplates && !options.json)
+    writeBlocks(context, [createNote(styled('yellow', '!'), `${lastCopiesCaution}.`)]);
   const action = `remove family ${name} and ${deleteTemplates ? 'delete the templates that it built' : 'keep its templates'}`;
   await confirmByName({ options, action, names: [name] }, context);
   await mutate(api, removeDocument, { name, deleteTemplates, expectedDigest: family?.digest });

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { describeExclusion } from '../../../domain/exclusion.ts';
 import { mutate, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../api/graphql.ts';
@@ -118,7 +119,7 @@ export function registerRemove(group: Command, context: CliContext): void {
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } remaining { code clusterId guests { vmid name node } reason commands } warnings digest',
+    'run { ...RunFields } remove { ...RemovalFields } keep { ...KeptFields } remaining { code clusterId guests { vmid name node } reason commands } warnings excludedNames digest',
   ),
   [runFields, removalFields, deferredRemovalFields],
 );
@@ -136,7 +137,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     });
     const sources = source && (await resolveSources(api, clusterId, source));
     const selection = { vmids: vmids.length > 0 ? vmids : undefined, ...sources, excluded, storage, all };
-    const { remove, keep, remaining, warnings, digest } = await mutate(api, removeDocument, {
+    const { remove, keep, remaining, warnings, excludedNames, digest } = await mutate(api, removeDocument, {
       clusterId,
       ...selection,
       excludeSources,
@@ -145,7 +146,7 @@ async function removeReplicas(vmids: number[], options: RemoveOptions, context: 
     if (!options.json)
       writeBlocks(context, [
         `In cluster ${clusterId}:`,
-        ...describePreview({ remove, keep }, warnings, options),
+        ...describePreview({ remove, keep, warnings, excludedNames }, options),
         ...remaining.flatMap(describeRemaining),
       ]);
     if (options.dryRun) {
@@ -205,7 +206,13 @@ function stopsCopying({ source, excludeSources }: RemoveOptions): boolean {
   return source !== undefined && excludeSources === true;
 }
 
-function describePreview(preview: Removals, warnings: readonly string[], options: RemoveOptions): Block[] {
+interface Preview extends Removals {
+  readonly warnings: readonly string[];
+  readonly excludedNames: readonly string[];
+}
+
+function describePreview(preview: Preview, options: RemoveOptions): Block[] {
+  const { warnings, excludedNames } = preview;
   const { excluded, storage, excludeSources } = options;
   const removals = describeRemovals(preview);
   const notes = [
@@ -215,7 +222,7 @@ function describePreview(preview: Removals, warnings: readonly string[], options
   if (preview.remove.length === 0 && !stopsCopying(options)) return notes;
   if ((excluded || storage) && !excludeSources) return notes;
   const consequence = excludeSources
-    ? 'The originals that still exist will be excluded by name, so their rebuilds are not copied either. This saves a policy that overrides the policy in the clusters file.'
+    ? describeExclusion(excludedNames)
     : 'Replicas whose original is deleted or damaged cannot be made again. Others come back if the policy requires them, unless you add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

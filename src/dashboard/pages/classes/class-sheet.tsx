@@ -1,9 +1,9 @@
 import { useRef, useState } from 'preact/hooks';
 import { CheckField, SelectField } from '../../actions/fields.tsx';
-import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
+import { ActionSheet, findNameToConfirm, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatGuest, Lines } from '../../components/plan-lines.tsx';
 import { mutate } from '../../live/client.ts';
-import { combineOutcomes, hasFailed, succeeded } from '../../live/outcome.ts';
+import { combineOutcomes, fail, hasFailed, succeeded } from '../../live/outcome.ts';
 import { formatBytes, pluralize } from '../../texts/format.ts';
 import { wordClassAction, type ClassAction } from './class-actions.ts';
 import { classFieldTexts, parseStudents } from './class-form.ts';
@@ -28,9 +28,6 @@ interface ClassSheetProps {
   readonly refetch: () => Promise<void>;
   onClose(): void;
 }
-
-/** Maximum number of guests that a user can remove without typing the class name to confirm. */
-const confirmationThreshold = 5;
 
 const optionLabels = {
   allowFullClones: classFieldTexts.allowFullClones[0],
@@ -60,6 +57,8 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
     confirmed?: ClassPreview,
   ) => {
     if (kind === 'add' && !options.students.trim()) return { ...succeeded, plan: null };
+    if (kind === 'add' && (parseStudents(options.students).count ?? 1) < 1)
+      return { ...fail('must be a roster, or a number of at least 1', 'roster'), plan: null };
     const input = {
       classId: classView.databaseId,
       dryRun,
@@ -98,7 +97,7 @@ export function ClassSheet({ classView, action, refetch, onClose }: ClassSheetPr
       submit={submit}
       hasWork={() => true}
       nameToConfirm={({ plan, planned }) =>
-        kind === 'delete' || plan.remove.length > confirmationThreshold ? planned.name : undefined
+        kind === 'delete' ? planned.name : findNameToConfirm(plan.remove.length, planned.name)
       }
       describe={({ plan }) => <ClassPlanLines plan={plan} />}
       onClose={onClose}

@@ -16,11 +16,11 @@ import { canActAs } from '../../live/session.ts';
 import { formatBytes, formatDateTime, formatDuration } from '../../texts/format.ts';
 import { Links } from '../links/links.tsx';
 import { PolicyEditor } from '../policy/policy-editor.tsx';
+import { PendingRemovals } from '../problems/pending-removals.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, replicaSpaceDocument, type ClusterView } from './documents.ts';
 import { ExcludedReplicas } from './excluded-replicas.tsx';
 import { Findings } from './findings.tsx';
-import { PendingRemovals } from './pending-removals.tsx';
 
 const viewLabels = { state: 'State', policy: 'Replication policy' };
 

@@ -2,7 +2,9 @@ import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { Card } from '../../components/page.tsx';
 import { Commands } from '../../components/snippet.tsx';
+import { Age } from '../../components/time.tsx';
 import { mutate } from '../../live/client.ts';
+import { now } from '../../live/connection.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { pluralize } from '../../texts/format.ts';
 
@@ -15,10 +17,12 @@ const levelClasses = { OK: '', WARNING: 'warn', FAILURE: 'bad' };
 /** Renders a button that runs the `template-hub doctor` checks, followed by the results and suggested fixes. */
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
+  const [checkedAt, setCheckedAt] = useState<string>();
   const diagnose = async () => {
     setFindings(undefined);
     const payload = await mutate(diagnoseDocument, { clusterId });
     setFindings(payload.findings);
+    setCheckedAt(new Date(now.value).toISOString());
     return payload;
   };
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
@@ -28,6 +32,11 @@ export function Findings({ clusterId }: { clusterId: string }) {
       <p>Checks the cluster’s privileges, storages, clocks and certificate.</p>
       <div class="actions above">
         <ActionButton action={diagnose}>Run diagnostics</ActionButton>
+        {findings && checkedAt && (
+          <small>
+            Last run <Age at={checkedAt} />
+          </small>
+        )}
       </div>
       <div aria-live="polite">
         <FindingList findings={bad.toSorted((a, b) => a.level.localeCompare(b.level))} />

@@ -104,8 +104,8 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
   const promotion = { family: family.name, version: subject, channel, force: form.force, isReady };
   const promotionPreview = usePromotionPreview(kind === 'promote' ? promotion : undefined);
   const shownPreview = kind === 'promote' ? promotionPreview : preview;
-  const createsChannel =
-    kind === 'promote' && channel !== '' && !family.channels.some(({ name }) => name === channel);
+  const promoted = family.channels.find(({ name }) => name === channel);
+  const createsChannel = kind === 'promote' && channel !== '' && !promoted;
   const start = createsChannel ? 'Create channel and promote' : startLabels[kind];
   const submit = async ({ expectedDigest }: { expectedDigest?: string }) => {
     const reason = form.reason.trim() || (rollsBackLatest ? `Rolled back to ${target}` : '');
@@ -147,6 +147,7 @@ export function FamilySheet({ family, action: { kind, subject }, onClose }: Fami
           choices={family.channels.map(({ name }) => name).filter((name) => name !== 'latest')}
         />
       )}
+      {kind === 'promote' && promoted && <p>{`${channel} points to version ${promoted.version} now.`}</p>}
       {createsChannel && (
         <p class="notice warn">The channel “{channel}” does not exist yet and will be created.</p>
       )}

@@ -1,5 +1,6 @@
 import { useLocation, useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { lastCopiesCaution } from '../../../domain/last-copies.ts';
 import { Checkbox } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { DataTable, type Column } from '../../components/data-table.tsx';
@@ -155,7 +156,7 @@ function DeleteFamily({ family: { name, digest, channels, builds } }: { family: 
               />
               <p>
                 {deleteTemplates
-                  ? 'The next replication run deletes them from every node, unless they are protected or in use.'
+                  ? `The next replication run deletes them from every node, unless they are protected or in use. ${lastCopiesCaution}.`
                   : 'Otherwise they stay in Proxmox, but are no longer updated or replicated.'}
               </p>
             </>

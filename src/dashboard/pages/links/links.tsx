@@ -263,16 +263,27 @@ function renderState({ paused, transfers }: Link) {
   return <span class="tag">Enabled</span>;
 }
 
-function renderTransfers({ transfers }: Link) {
+function renderTransfers({ paused, transfers }: Link) {
   if (transfers.length === 0) return null;
+  const runs = new Set(transfers.map(({ run }) => run.databaseId));
   return (
     <ul class="lines">
+      {paused && (
+        <li>
+          Queued transfers continue.{' '}
+          {[...runs].map((number) => (
+            <a key={number} class="button" href={`/runs/${number}`}>
+              Cancel in run {number}
+            </a>
+          ))}
+        </li>
+      )}
       {transfers.map((transfer) => {
         const { id, name, percent, errorMessage, run } = transfer;
-        const delay = isRetrying(transfer) ? `Retrying after: ${errorMessage}` : run.waitingFor?.message;
+        const delay = isRetrying(transfer) ? `Last error: ${errorMessage}` : run.waitingFor?.message;
         return (
           <li key={id}>
-            <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
+            <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %{' '}
             {delay && (
               <div class="breakable">
                 <small>{delay}</small>

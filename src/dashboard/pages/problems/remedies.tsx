@@ -127,13 +127,10 @@ function StepButton({
       start={text}
       success={success}
       isDestructive={isDestructive}
+      summary={problem.summary}
+      caution={remedy.caution}
       onClose={() => setOpen(false)}
-    >
-      <p>{problem.summary}</p>
-      {remedy.caution !== null && (
-        <p class={isDestructive ? 'notice bad' : 'notice warn'}>{remedy.caution}</p>
-      )}
-    </RemedySheet>
+    />
   );
   return (
     <>

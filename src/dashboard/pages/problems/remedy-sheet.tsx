@@ -5,9 +5,11 @@ import { mutate } from '../../live/client.ts';
 import { mutation } from '../../live/graphql.ts';
 import { hasFailed } from '../../live/outcome.ts';
 import { refetchAll } from '../../live/queries.ts';
+import { AdoptionSheet } from '../templates/adopt-sheet.tsx';
+import { DiscardEditsSheet } from '../templates/discard-edits-sheet.tsx';
 import { RecoverSheet } from '../templates/recover-sheet.tsx';
-import { createRemoval, describeRemoval, hasRemovals } from '../templates/replica-sheets.tsx';
-import { TemplateSheet } from '../templates/template-sheet.tsx';
+import { RemovalSheet } from '../templates/replica-sheets.tsx';
+import { ApprovalSheet } from './pending-removals.tsx';
 
 interface RemedySheetProps {
   /** The name of the mutation. */
@@ -17,7 +19,9 @@ interface RemedySheetProps {
   readonly start: string;
   readonly success: string;
   readonly isDestructive: boolean;
-  readonly children: ComponentChildren;
+  /** The summary of the problem. */
+  readonly summary: string;
+  readonly caution: string | null;
   onClose(): void;
 }
 
@@ -28,7 +32,6 @@ interface RemedyPlan {
 }
 
 const planFields: Readonly<Partial<Record<string, string>>> = {
-  approveRemovals: 'digest',
   rollbackChannel: 'digest moved { channel toVersion }',
 };
 
@@ -41,35 +44,50 @@ export async function execute(name: string, input: Readonly<Record<string, unkno
 }
 
 /** Renders the dialog that confirms a remedy's mutation. */
-export function RemedySheet(props: RemedySheetProps) {
+export function RemedySheet({ summary, caution, ...props }: RemedySheetProps) {
   const { name, input, onClose } = props;
+  const clusterId = String(input['clusterId']);
+  const vmids = [input['vmids']].flat().map(Number);
+  const guest = { clusterId, vmid: Number(input['vmid']), onClose };
+  if (name === 'discardTemplateEdits') return <DiscardEditsSheet {...guest} />;
   if (name === 'recoverTemplate') {
     const suggestion = { ...input, name: String(input['name']) };
-    return <RecoverSheet clusterId={String(input['clusterId'])} suggestion={suggestion} onClose={onClose} />;
+    return <RecoverSheet clusterId={clusterId} suggestion={suggestion} onClose={onClose} />;
   }
-  if (name === 'adoptTemplate' || name === 'discardTemplateEdits') return <TemplateRemedySheet {...props} />;
-  if (name === 'removeReplicas') return <RemovalRemedySheet {...props} />;
-  if (name in planFields) return <PlannedRemedySheet {...props} />;
-  return <FormSheet {...props} action={() => execute(name, input)} />;
-}
-
-function TemplateRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
+  // These previews have their own caution, which is newer than the remedy's.
+  if (name === 'approveRemovals')
+    return <ApprovalSheet clusterId={clusterId} vmids={vmids} onClose={onClose} />;
+  if (name === 'removeReplicas')
+    return (
+      <RemovalSheet {...props} clusterId={clusterId} selection={{ vmids }} success="Removal started.">
+        <p>{summary}</p>
+      </RemovalSheet>
+    );
+  const children = (
+    <>
+      <p>{summary}</p>
+      {caution !== null && <p class={props.isDestructive ? 'notice bad' : 'notice warn'}>{caution}</p>}
+    </>
+  );
+  if (name === 'adoptTemplate')
+    return (
+      <AdoptionSheet {...guest} role={input['asOriginal'] ? 'original' : ''}>
+        {children}
+      </AdoptionSheet>
+    );
+  if (name in planFields) return <PlannedRemedySheet {...props}>{children}</PlannedRemedySheet>;
   return (
-    <TemplateSheet
-      {...sheet}
-      template={{ clusterId: String(input['clusterId']), vmid: Number(input['vmid']) }}
-      action={(expectedDigest) => execute(name, { ...input, expectedDigest })}
-    />
+    <FormSheet {...props} action={() => execute(name, input)}>
+      {children}
+    </FormSheet>
   );
 }
 
-function RemovalRemedySheet({ input, ...sheet }: RemedySheetProps) {
-  const vmids = [input['vmids']].flat().map(Number);
-  const submit = createRemoval({ clusterId: String(input['clusterId']), selection: { vmids } }, false);
-  return <ActionSheet {...sheet} submit={submit} hasWork={hasRemovals} describe={describeRemoval} />;
-}
+type DescribedProps = Omit<RemedySheetProps, 'summary' | 'caution'> & {
+  readonly children: ComponentChildren;
+};
 
-function PlannedRemedySheet({ name, input, ...sheet }: RemedySheetProps) {
+function PlannedRemedySheet({ name, input, ...sheet }: DescribedProps) {
   const submit = async ({ dryRun, expectedDigest }: ActionRequest) => {
     const payload = await execute(name, { ...input, dryRun, expectedDigest });
     return { ...payload, plan: hasFailed(payload) ? null : payload };

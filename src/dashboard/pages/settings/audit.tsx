@@ -31,7 +31,7 @@ export function Audit() {
   const result = usePageQuery(
     auditDocument,
     { after: pagination.after, actor, action, outcome, includeDryRuns },
-    { kinds },
+    { kinds, isPolled: true },
   );
   const isFiltered = (actor ?? action ?? outcome) !== null;
   const hasControls = useListControls(result.data?.auditEvents.totalCount, isFiltered);

@@ -42,7 +42,9 @@ interface OpenDialog {
 /** Renders the settings view where administrators manage webhooks and inspect deliveries. */
 export function Webhooks({ isCreating, setCreating }: CreationProps) {
   const result = usePageQuery(webhooksDocument, {}, { kinds: ['clusters'] });
-  const [opened, setOpened] = useState<OpenDialog>();
+  const [chosen, setOpened] = useState<OpenDialog>();
+  const current = result.data?.webhooks.find(({ id }) => id === chosen?.webhook.id);
+  const opened = chosen && { ...chosen, webhook: current ?? chosen.webhook };
   const close = () => {
     setOpened(undefined);
     setCreating(false);
@@ -72,12 +74,7 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
             <WebhookTable webhooks={webhooks} problems={problems} open={setOpened} onDone={result.refetch} />
           )}
           {isCreating && <WebhookSheet onClose={close} />}
-          {opened?.kind === 'edit' && (
-            <WebhookSheet
-              webhook={webhooks.find(({ id }) => id === opened.webhook.id) ?? opened.webhook}
-              onClose={close}
-            />
-          )}
+          {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
           {opened?.kind === 'deliveries' && (
             <Sheet title={`Deliveries: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
@@ -89,7 +86,9 @@ export function Webhooks({ isCreating, setCreating }: CreationProps) {
               start="Delete webhook"
               warning={`${opened.webhook.url} will no longer receive events. Pending deliveries will be discarded.`}
               success="Webhook deleted."
-              action={() => mutate(deleteWebhookDocument, { id: opened.webhook.id })}
+              action={() =>
+                mutate(deleteWebhookDocument, { id: opened.webhook.id, expectedUrl: opened.webhook.url })
+              }
               onClose={close}
             />
           )}
@@ -300,7 +299,7 @@ function generateSecret(): string {
 function Deliveries({ id }: { id: string }) {
   const pagination = usePagination('Deliveries', id);
   const kinds = ['changes', 'runs', 'clusters'] as const;
-  const result = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds });
+  const result = useQuery(deliveriesDocument, { id, after: pagination.after }, { kinds, isPolled: true });
   return (
     <QueryResult result={result}>
       {({ node }) => {

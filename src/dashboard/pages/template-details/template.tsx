@@ -20,6 +20,7 @@ import { policyFields } from '../policy/policy-form.ts';
 import { AdoptSheet, findAdoptionCause } from '../templates/adopt-sheet.tsx';
 import { CloneSnippets } from '../templates/clone-snippets.tsx';
 import { Clones } from '../templates/clones.tsx';
+import { DiscardEditsSheet } from '../templates/discard-edits-sheet.tsx';
 import { hasReplicas, isCopied, lacksCopies } from '../templates/filter.ts';
 import { useKeptImages } from '../templates/image-parts.tsx';
 import { KeptImages } from '../templates/kept-images.tsx';
@@ -27,12 +28,7 @@ import { Lineage } from '../templates/lineage.tsx';
 import { SingleRowMatrix } from '../templates/matrix.tsx';
 import { sortPlacements } from '../templates/originals.ts';
 import { AfterRecovery } from '../templates/recovery-progress.tsx';
-import {
-  RemoveSheet,
-  ReplicateSheet,
-  DiscardEditsSheet,
-  StopCopyingSheet,
-} from '../templates/replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet, StopCopyingSheet } from '../templates/replica-sheets.tsx';
 import { isExcluded, StoppedNotice } from '../templates/stopped-notice.tsx';
 import { getTemplatePath, TemplateTag } from '../templates/template-tag.tsx';
 import { DeletedNotice } from './deleted-notice.tsx';
@@ -45,7 +41,6 @@ const templateDocument = graphql(
         ...TemplateRow
         isBaseCopy
         integrityDetail
-        digest
         buildId
         cores
         memoryBytes
@@ -200,19 +195,12 @@ function TemplateDetails({ template, refetch }: TemplateDetailsProps) {
       </Card>
       {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
       {dialog === 'discardEdits' && (
-        <DiscardEditsSheet name={name} clusterId={clusterId} vmid={vmid} onClose={close} />
+        <DiscardEditsSheet clusterId={clusterId ?? ''} vmid={vmid} onClose={close} />
       )}
       {dialog === 'adopt' && (
         <AdoptSheet template={template} originalName={kept.data?.[0]?.name} onClose={close} />
       )}
-      {dialog === 'stop' && (
-        <StopCopyingSheet
-          clusterId={clusterId ?? ''}
-          vmid={vmid}
-          name={template.versionedName}
-          onClose={close}
-        />
-      )}
+      {dialog === 'stop' && <StopCopyingSheet clusterId={clusterId ?? ''} vmid={vmid} onClose={close} />}
       {dialog === 'remove' && (
         <RemoveSheet
           clusterId={clusterId ?? ''}

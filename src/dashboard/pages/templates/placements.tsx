@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { getDisplayState } from '../../../domain/display-state.ts';
+import { isCode } from '../../../domain/problem-codes.ts';
 import { nameState, placementLabels } from '../../../domain/state-names.ts';
 import { Fact } from '../../components/fact.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
@@ -12,8 +13,10 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { copyMethodLabels } from '../../texts/states.ts';
+import { adoptionHints, AdoptionSheet } from './adopt-sheet.tsx';
+import { DiscardEditsSheet } from './discard-edits-sheet.tsx';
 import { findReplica, findVmid, isCopyable } from './filter.ts';
-import { RemoveSheet, ReplicateSheet, DiscardEditsSheet } from './replica-sheets.tsx';
+import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { getTemplatePath } from './template-tag.tsx';
 
 /** Lists the state of a template on each node. Clicking a node opens the placement details. */
@@ -108,7 +111,7 @@ interface PlacementSheetProps {
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
   // A dialog stays with its guest, even if the cell changes while it is open.
   const [dialog, setDialog] = useState<
-    { kind: 'copy' } | { kind: 'remove' | 'discardEdits'; vmid: number }
+    { kind: 'copy' } | { kind: 'adopt' } | { kind: 'remove' | 'discardEdits'; vmid: number }
   >();
   const { node, vmid, reason, step } = placement;
   const state = getDisplayState(placement);
@@ -116,17 +119,24 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog?.kind === 'copy') {
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }
+  if (dialog?.kind === 'adopt')
+    return (
+      <AdoptionSheet clusterId={row.clusterId ?? ''} vmid={row.vmid} role="" onClose={onClose}>
+        <p>{adoptionHints.UNTRUSTED}</p>
+      </AdoptionSheet>
+    );
   if (dialog?.kind === 'remove') {
     return (
       <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [dialog.vmid] }} onClose={onClose} />
     );
   }
   if (dialog?.kind === 'discardEdits') {
-    return (
-      <DiscardEditsSheet name={row.name} clusterId={row.clusterId} vmid={dialog.vmid} onClose={onClose} />
-    );
+    return <DiscardEditsSheet clusterId={row.clusterId ?? ''} vmid={dialog.vmid} onClose={onClose} />;
   }
-  const canCopy = !row.isReplica && (isCopyable(placement) || state === 'EXCLUDED');
+  // A request overrides no other exclusion than that of an original whose name another has taken.
+  const isDisplaced =
+    state === 'EXCLUDED' && row.displacedByVmid !== null && isCode(placement.reasonCode, 'SAME_NAME');
+  const canCopy = !row.isReplica && (isCopyable(placement) || isDisplaced);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
@@ -137,6 +147,11 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
       {state === 'MODIFIED' && vmid !== null && canActAs('ADMIN') && (
         <button type="button" class="danger" onClick={() => setDialog({ kind: 'discardEdits', vmid })}>
           Discard edits
+        </button>
+      )}
+      {!row.isReplica && row.integrity === 'UNTRUSTED' && canActAs('ADMIN') && (
+        <button type="button" onClick={() => setDialog({ kind: 'adopt' })}>
+          Adopt
         </button>
       )}
       {canCopy && (

@@ -12,9 +12,11 @@ export function AfterRecovery({ runNumber, children }: { runNumber: number; chil
   const result = useQuery(runDocument, { id: String(runNumber) }, { kinds: ['runs'], patch: patchRun });
   return (
     <QueryResult result={result}>
-      {({ replicationRun: run }) =>
-        run === null || run.outcome === 'SUCCEEDED' ? children : <RecoveryProgress run={run} />
-      }
+      {({ replicationRun: run }) => {
+        if (run === null || run.outcome === 'SUCCEEDED') return children;
+        if (run.retryRunId === null) return <RecoveryProgress run={run} />;
+        return <AfterRecovery runNumber={run.retryRunId}>{children}</AfterRecovery>;
+      }}
     </QueryResult>
   );
 }

@@ -1,6 +1,13 @@
+import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { describeExclusion } from '../../../domain/exclusion.ts';
 import { CheckField } from '../../actions/fields.tsx';
-import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
+import {
+  ActionSheet,
+  findNameToConfirm,
+  type ActionRequest,
+  type ConfirmationProps,
+} from '../../actions/sheets.tsx';
 import type { PreviewResult } from '../../actions/use-preview.ts';
 import { formatGuest, formatReason, Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { Commands } from '../../components/snippet.tsx';
@@ -9,7 +16,6 @@ import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
 import { combineOutcomes, hasFailed } from '../../live/outcome.ts';
 import { pluralize } from '../../texts/format.ts';
 import { wordPolicyWarning } from '../policy/policy-form.ts';
-import { TemplateSheet } from './template-sheet.tsx';
 
 const replicateDocument = graphql(mutation('replicate', 'plans { digest ...Plan }'), [planFields]);
 
@@ -68,46 +74,12 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   );
 }
 
-const discardEditsDocument = graphql(mutation('discardTemplateEdits', '__typename'));
-
-/** Renders a dialog that discards the edits to a modified copy. */
-export function DiscardEditsSheet({
-  name,
-  onClose,
-  ...input
-}: {
-  name: string;
-  clusterId: string | null;
-  vmid: number;
-  onClose: () => void;
-}) {
-  return (
-    <TemplateSheet
-      title={`Discard the edits to ${name} (${input.vmid})`}
-      start="Discard edits"
-      isDestructive
-      success="The edits are being discarded."
-      template={{ clusterId: input.clusterId ?? '', vmid: input.vmid }}
-      action={(expectedDigest) => mutate(discardEditsDocument, { ...input, expectedDigest })}
-      onClose={onClose}
-    >
-      <p>
-        The edits to this copy will be lost. Its settings are reset to those of the original or, if that is
-        not possible, it is replaced with a new copy.
-      </p>
-    </TemplateSheet>
-  );
-}
-
 const removeDocument = graphql(
   mutation(
     'removeReplicas',
-    'remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands } digest',
+    'remove { vmid name node } keep { vmid name node reason } remaining { guests { vmid name node } reason commands } caution excludedNames digest',
   ),
 );
-
-/** Maximum number of replicas that a user can remove without typing the cluster ID to confirm. */
-const confirmationThreshold = 5;
 
 interface RemoveSheetProps {
   readonly clusterId: string;
@@ -117,13 +89,8 @@ interface RemoveSheetProps {
 
 type RemovalPreview = ResultOf<typeof removeDocument>['payload'];
 
-const policyNotice = 'This saves a replication policy, which overrides the policy in the clusters file.';
-
 /** Returns the `submit` function of a dialog that removes exactly the replicas of its preview. */
-export function createRemoval(
-  { clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>,
-  excludeSources: boolean,
-) {
+function createRemoval({ clusterId, selection }: Omit<RemoveSheetProps, 'onClose'>, excludeSources: boolean) {
   return async (
     { dryRun, idempotencyKey, confirm, expectedDigest }: ActionRequest,
     confirmed?: RemovalPreview,
@@ -139,19 +106,17 @@ export function createRemoval(
       idempotencyKey,
     };
     const payload = await mutate(removeDocument, input);
-    return { ...payload, plan: hasFailed(payload) ? null : payload };
+    // The dialog shows the caution above the other warnings.
+    const warnings = payload.warnings?.filter((warning) => warning !== payload.caution);
+    return { ...payload, warnings, plan: hasFailed(payload) ? null : payload };
   };
 }
 
-function findNameToConfirm({ remove }: RemovalPreview, clusterId: string): string | undefined {
-  return remove.length > confirmationThreshold ? clusterId : undefined;
-}
-
-export function hasRemovals({ remove }: RemovalPreview): boolean {
+function hasRemovals({ remove }: RemovalPreview): boolean {
   return remove.length > 0;
 }
 
-export function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
+function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
   return (
     <>
       <p>
@@ -174,64 +139,90 @@ export function describeRemoval({ remove, keep, remaining }: RemovalPreview) {
   );
 }
 
+interface RemovalSheetProps extends RemoveSheetProps, ConfirmationProps {
+  readonly excludeSources?: boolean;
+  /** Whether the exclusion is the purpose of the dialog, so that it needs no replica to remove. */
+  readonly stopsCopying?: boolean;
+  readonly children: ComponentChildren;
+}
+
+/** Previews and confirms every removal of replicas, with the server's caution if it deletes last copies. */
+export function RemovalSheet(props: RemovalSheetProps) {
+  const { clusterId, selection, stopsCopying = false, excludeSources = stopsCopying, ...sheet } = props;
+  const word = ({ caution, excludedNames }: RemovalPreview) => ({
+    ...(caution !== null && { warning: caution }),
+    ...(excludeSources && excludedNames.length > 0 && wordExclusion(excludedNames.join(', '), stopsCopying)),
+  });
+  return (
+    <ActionSheet
+      {...sheet}
+      inputs={[excludeSources]}
+      submit={createRemoval({ clusterId, selection }, excludeSources)}
+      word={word}
+      hasWork={(preview) => (stopsCopying ? preview.excludedNames.length > 0 : hasRemovals(preview))}
+      nameToConfirm={({ remove }) => findNameToConfirm(remove.length, clusterId)}
+      describe={(preview) => (
+        <>
+          {excludeSources && <p>{describeExclusion(preview.excludedNames)}</p>}
+          {describeRemoval(preview)}
+        </>
+      )}
+    />
+  );
+}
+
+function wordExclusion(names: string, stopsCopying: boolean) {
+  return stopsCopying
+    ? { title: `Stop copying ${names}`, success: `${names} is no longer copied.` }
+    : { start: 'Remove and exclude' };
+}
+
 interface StopCopyingSheetProps {
   readonly clusterId: string;
   readonly vmid: number;
-  readonly name: string;
   onClose(): void;
 }
 
 /** Renders a dialog that excludes an original's name from replication, and removes its replicas if it has any. */
-export function StopCopyingSheet({ clusterId, vmid, name, onClose }: StopCopyingSheetProps) {
+export function StopCopyingSheet({ vmid, ...sheet }: StopCopyingSheetProps) {
   return (
-    <ActionSheet
-      title={`Stop copying ${name}`}
+    <RemovalSheet
+      {...sheet}
+      selection={{ sourceVmids: [vmid] }}
+      title="Stop copying"
       start="Stop copying"
       isDestructive
-      success={`${name} is no longer copied.`}
-      submit={createRemoval({ clusterId, selection: { sourceVmids: [vmid] } }, true)}
-      nameToConfirm={(preview) => findNameToConfirm(preview, clusterId)}
-      describe={describeRemoval}
-      onClose={onClose}
+      stopsCopying
     >
       <p>
-        The original stays, and its replicas are deleted with their disks. No template with this name is
-        copied to other nodes, even after a rebuild.
+        The original stays, and its replicas are deleted with their disks. You can resume copying on this
+        page.
       </p>
-      <p>{policyNotice} You can resume copying on this page.</p>
-    </ActionSheet>
+    </RemovalSheet>
   );
 }
 
 /** Renders a dialog that previews and starts removal of the given replicas. */
-export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps) {
+export function RemoveSheet(props: RemoveSheetProps) {
   const [excludeSources, setExclude] = useState(false);
   return (
-    <ActionSheet
+    <RemovalSheet
+      {...props}
       title="Remove replicas"
-      start={excludeSources ? 'Remove and exclude' : 'Remove replicas'}
-      warning="Removed replicas are deleted with their disks. The original templates are kept."
+      start="Remove replicas"
+      warning="Removed replicas are deleted with their disks."
       success="Removal started."
-      inputs={[excludeSources]}
-      submit={createRemoval({ clusterId, selection }, excludeSources)}
-      hasWork={hasRemovals}
-      nameToConfirm={(preview) => findNameToConfirm(preview, clusterId)}
-      describe={describeRemoval}
-      onClose={onClose}
+      excludeSources={excludeSources}
     >
-      {!('excluded' in selection) && (
+      {!('excluded' in props.selection) && (
         <CheckField
           name="excludeSources"
           label="Exclude these templates from replication to all nodes"
-          hint={
-            excludeSources
-              ? `They are excluded by name, so their rebuilds are too. ${policyNotice}`
-              : 'Replicas whose original is deleted or damaged cannot be made again. Others come back if the policy requires them, unless you exclude their templates.'
-          }
+          hint="Otherwise, they are copied again wherever the policy requires it, as long as they have an intact original."
           value={excludeSources}
           change={setExclude}
         />
       )}
-    </ActionSheet>
+    </RemovalSheet>
   );
 }

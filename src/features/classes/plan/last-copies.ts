@@ -9,7 +9,7 @@ export function listLastCopyWarnings(facts: ImageFacts): string[] {
   const copies = templates.filter(({ vmid, isBaseCopy }) => isBaseCopy && lost.has(vmid));
   return [...Map.groupBy(copies, (copy) => describeContent(copy, templates))].map(([content, group]) => {
     const vmids = group.map(({ vmid }) => vmid).join(', ');
-    return `This deletes the last ${group.length === 1 ? 'copy' : 'copies'} (${vmids}) of ${content}. To keep that content, make a full clone first.`;
+    return `This deletes the last ${group.length === 1 ? 'copy' : 'copies'} (${vmids}) of ${content}, and cannot be undone. To keep that content, make a full clone first.`;
   });
 }
 

@@ -7,6 +7,9 @@ import type { GuestPlan } from './types.ts';
 export const publicationWarning =
   'The teacher VM is shut down while it is copied. Everything in it reaches every student, including its files, passwords, machine ID and SSH host keys.';
 
+const registeredBaseWarning =
+  'New and reset VMs then get this revision instead of the registered base template.';
+
 export const haRefusal =
   'The teacher VM is managed by HA, which stops a VM by force if its shutdown times out. Shut it down in Proxmox, not from inside the VM, and publish again.';
 
@@ -24,5 +27,7 @@ export function planPublication(facts: ClassFacts, request: PublicationRequest):
   const after = plan.create.filter(({ capture }) => capture).map(({ key }) => key);
   const unused = listUnusedBases(facts, { old: [] }, request.inspections);
   const { remove, keep } = planRemovals(unused.map((base) => ({ ...base, after })));
-  return { ...plan, remove, keep, warnings: [publicationWarning, ...plan.warnings] };
+  const replacesBase = facts.bases.some(({ image }) => image.kind === 'BASE');
+  const warnings = [publicationWarning, ...(replacesBase ? [registeredBaseWarning] : []), ...plan.warnings];
+  return { ...plan, remove, keep, warnings };
 }

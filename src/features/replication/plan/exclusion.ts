@@ -16,10 +16,15 @@ export interface Exclusion {
  * Plans the exclusion of the originals with the given VMIDs. Other VMIDs are ignored.
  *
  * @param originals - The cluster's existing originals and link copies.
+ * @param lostNames - The names of deleted originals to exclude too, so that their rebuilds are not copied.
  */
-export function planExclusion(vmids: readonly number[], originals: readonly Original[]): Exclusion {
+export function planExclusion(
+  vmids: readonly number[],
+  originals: readonly Original[],
+  lostNames: readonly string[] = [],
+): Exclusion {
   const chosen = originals.filter(({ vmid }) => vmids.includes(vmid));
-  const names = [...new Set(chosen.map(({ name }) => name))];
+  const names = [...new Set([...chosen.map(({ name }) => name), ...lostNames])];
   const others = originals.filter((row) => !chosen.includes(row) && matchesAnyGlob(names, row.name));
   const versions = chosen.filter(({ versionId }) => versionId !== null);
   return { names, warnings: [...others.map(describeNamesake), ...versions.map(describeVersion)] };

@@ -202,7 +202,8 @@ builder.queryField('auditEvents', (t) =>
             'Return only entries for the caller with this name, ignoring case. For single sign-on, the user name or the subject is enough.',
         }),
         actorContains: t.arg.string({
-          description: 'Return only entries whose `actor` contains this text, ignoring case.',
+          description:
+            'Return only entries whose `actor` contains this text, ignoring case. `token 3` also finds those of that token.',
         }),
         action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
         actionContains: t.arg.string({
@@ -226,8 +227,10 @@ builder.queryField('auditEvents', (t) =>
         const { store, clock } = context;
         const target = { store, clock, model: 'AuditEvent', texts: new Map(), path: [] } as const;
         const where: Prisma.AuditEventWhereInput = {
-          AND: [await translateOperators({ contains: args.actionContains }, 'action', target)],
-          actor: await findActors(context.prisma, args),
+          AND: [
+            await translateOperators({ contains: args.actionContains }, 'action', target),
+            await filterActors(context.prisma, args),
+          ],
           action: args.action ?? undefined,
           outcome: args.outcome ?? undefined,
           runId: args.runId ?? undefined,
@@ -242,14 +245,16 @@ builder.queryField('auditEvents', (t) =>
   ),
 );
 
-/** Returns the condition for the recorded actors that match, or undefined if there is no such filter. */
-async function findActors(
+/** Returns the condition for the entries whose actors match. */
+async function filterActors(
   { auditEvent }: PrismaClient,
   { actor: name, actorContains: text }: { actor?: string | null; actorContains?: string | null },
-): Promise<{ in: string[] } | undefined> {
-  if (!isDefined(name) && !text) return undefined;
+): Promise<Prisma.AuditEventWhereInput> {
+  if (!isDefined(name) && !text) return {};
+  const tokenId = /^token\s(\d{1,9})$/i.exec(text ?? '')?.[1];
   const actors = (await auditEvent.groupBy({ by: ['actor'] })).map(({ actor }) => actor);
   const matches = (actor: string) =>
     (!isDefined(name) || isActorNamed(actor, name)) && actorContains(actor, text ?? '');
-  return { in: actors.filter(matches) };
+  const named = { actor: { in: actors.filter(matches) } };
+  return tokenId === undefined || isDefined(name) ? named : { OR: [named, { tokenId: Number(tokenId) }] };
 }

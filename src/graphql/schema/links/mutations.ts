@@ -9,7 +9,7 @@ const mutations = [
     payload: 'PauseLinkPayload',
     paused: true,
     description:
-      'Pauses a link, so that later runs plan no transfers over it. The pause persists across restarts.',
+      'Pauses a link, so that later runs plan no transfers over it. Those in `transfers` continue unless their run is cancelled. The pause persists across restarts.',
   },
   {
     name: 'resumeLink',

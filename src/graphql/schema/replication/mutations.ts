@@ -193,9 +193,19 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
         result?.remaining.filter(({ clusterId }) => caller.clusters?.includes(clusterId) ?? true) ?? [],
     }),
     digest: t.field(digestField),
+    caution: t.string({
+      nullable: true,
+      description:
+        'Set if the removal deletes the last copies of an image. It is also the first of `warnings`.',
+      resolve: ({ result }) => result?.caution,
+    }),
+    excludedNames: t.stringList({
+      description: 'The names that `excludeSources` excludes, including those of deleted originals.',
+      resolve: ({ result }) => result?.excludedNames ?? [],
+    }),
     warnings: t.stringList({
       description:
-        'Messages about the names that tools clone and that the removal deletes from a node, about previous images, about where the replicas of `storage` return, and about what else `excludeSources` affects.',
+        'Messages about last copies, about the names that tools clone and that the removal deletes from a node, about previous images, about where the replicas of `storage` return, and about what else `excludeSources` affects.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),

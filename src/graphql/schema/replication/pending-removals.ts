@@ -1,6 +1,7 @@
 import type { PendingRemoval } from '../../../../prisma/types.ts';
 import { digestRemovals, listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
+import { readLastCopiesCaution } from '../../../inventory/image-losses.ts';
 import { builder } from '../builder.ts';
 import { digestField, expectedDigestField } from '../confirmations.ts';
 import { confirmDescription, defineInput, dropNulls, dryRunField, inputArgument } from '../inputs.ts';
@@ -59,6 +60,11 @@ const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsP
       type: [PendingRemovalRef],
       description: 'The approved removals, with the reasons why they needed approval.',
       resolve: ({ result }) => result ?? [],
+    }),
+    caution: t.string({
+      nullable: true,
+      description: 'Set if the removals delete the last copies of an image.',
+      resolve: ({ result }, _args, { prisma }) => readLastCopiesCaution(prisma, result ?? []),
     }),
     digest: t.field({ ...digestField, resolve: ({ result }) => result && digestRemovals(result) }),
   }),

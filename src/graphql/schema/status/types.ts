@@ -84,7 +84,8 @@ const RemedyStepRef = builder.objectRef<RemedyStep>('RemedyStep').implement({
     input: t.field({
       type: 'JSON',
       nullable: true,
-      description: "Value of the mutation's `input` argument. Null for other kinds of step.",
+      description:
+        "Value of the mutation's `input` argument, without the `confirm` that a large removal needs. Null for other kinds of step.",
       resolve: (step) => (step.kind === 'MUTATION' ? step.input : null),
     }),
   }),

@@ -1,8 +1,8 @@
-import type { Template } from '../../../../prisma/types.ts';
+import type { AdoptionResult } from '../../../features/replication/index.ts';
 import { locateTemplate } from '../clusters/arguments.ts';
-import { expectedDigestField } from '../confirmations.ts';
-import { defineInput, inputArgument, dropNulls } from '../inputs.ts';
-import { defineMutation, definePayload, exposeResult, requireService } from '../payloads.ts';
+import { digestField, expectedDigestField } from '../confirmations.ts';
+import { defineInput, inputArgument, dropNulls, dryRunField } from '../inputs.ts';
+import { defineMutation, definePayload, requireService } from '../payloads.ts';
 import { TemplateRef } from './types.ts';
 
 const AdoptInput = defineInput('adoptTemplate', (t) => ({
@@ -17,11 +17,33 @@ const AdoptInput = defineInput('adoptTemplate', (t) => ({
       'Makes an unverified template the replica that it claims to be. Lookups then return it in place of its original, and it is deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
   }),
   confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
-  expectedDigest: expectedDigestField(t, 'The `Template.digest` that the user saw'),
+  dryRun: dryRunField(t, 'Whether to return the effects without adopting the template.'),
+  expectedDigest: expectedDigestField(
+    t,
+    'The `digest` of a dry run, or the `Template.digest` that the user saw',
+  ),
 }));
 
-const AdoptPayload = definePayload<Template>('AdoptTemplatePayload', {
-  fields: exposeResult('template', TemplateRef, 'The adopted template. Null on error.'),
+const AdoptPayload = definePayload<AdoptionResult>('AdoptTemplatePayload', {
+  fields: (t) => ({
+    template: t.field({
+      type: TemplateRef,
+      nullable: true,
+      description: 'The adopted template, which a dry run leaves unchanged. Null on error.',
+      resolve: ({ result }) => result?.template,
+    }),
+    effect: t.string({
+      nullable: true,
+      description: 'What becomes of the template and its name. Null unless it is an original afterwards.',
+      resolve: ({ result }) => result?.effect,
+    }),
+    caution: t.string({
+      nullable: true,
+      description: 'Set if a family with `removeOriginals` may delete the template afterwards.',
+      resolve: ({ result }) => result?.caution,
+    }),
+    digest: t.field(digestField),
+  }),
 });
 
 defineMutation('adoptTemplate', {

@@ -120,7 +120,7 @@ builder.prismaObjectFields('Template', (t) => ({
 builder.prismaObjectFields('Template', (t) => ({
   digest: t.string({
     description:
-      'Changes with the guest, its state and its integrity. See `expectedDigest` in `adoptTemplate`.',
+      'Changes with the guest, its name, pool, state and integrity. See `expectedDigest` in `adoptTemplate`.',
     resolve: digestTemplateState,
   }),
   role: t.field({

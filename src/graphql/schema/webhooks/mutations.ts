@@ -115,6 +115,10 @@ defineMutation('updateWebhook', {
 
 const DeleteWebhookInput = defineInput('deleteWebhook', (t) => ({
   id: t.id({ required: true, description: webhookFields.id }),
+  expectedUrl: t.string({
+    description:
+      'The `Webhook.url` that was shown. If it has changed, the mutation fails with `STATE_CHANGED`.',
+  }),
 }));
 
 const DeleteWebhookPayload = definePayload<number>('DeleteWebhookPayload', {
@@ -134,7 +138,7 @@ defineMutation('deleteWebhook', {
   description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
   run: async ({ input }, context) => {
     const id = parseId('Webhook', input.id);
-    await requireWebhooks(context).remove(id);
+    await requireWebhooks(context).remove(id, input.expectedUrl);
     return id;
   },
 });

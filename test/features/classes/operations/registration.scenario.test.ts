@@ -35,7 +35,9 @@ async function register(classId: number, change: object = {}) {
 
 const scan = () => environment.drive(environment.replicator.scan(clusterId));
 const adopt = (vmid: number) =>
-  environment.drive(environment.replicator.adoptTemplate({ clusterId, vmid, asOriginal: true }));
+  environment
+    .drive(environment.replicator.adoptTemplate({ clusterId, vmid, asOriginal: true }))
+    .then(({ template }) => template);
 const findBase = () => environment.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
 const readNotes = () => environment.guests().find(({ vmid }) => vmid === base)?.config['description'];
 const released = {

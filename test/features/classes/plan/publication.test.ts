@@ -13,6 +13,7 @@ import {
   gib,
   shareStorage,
 } from '../support/facts.ts';
+import { createBaseImage } from '../support/images.ts';
 
 const teacher = { vmid: 10_050, node: 'pve2' };
 const generation = 'published-1-0123abcd';
@@ -31,6 +32,13 @@ const withNode = (facts: ClassFacts, node: ClassFacts['nodes'][number]) => ({
 });
 
 describe('planPublication', () => {
+  it('says that it replaces a registered base', () => {
+    const base = createBaseFacts(500, 'pve1', { image: createBaseImage(500, 'lab'), removable: false });
+    const warn = (facts: ClassFacts) => planPublication(fromTeacher(facts), { students: 3 }).warnings.join();
+    expect(warn({ ...createClassFacts(), bases: [base] })).toContain('instead of the registered base');
+    expect(warn(createClassFacts())).not.toContain('registered base');
+  });
+
   it.each([
     ['a new class', createClassFacts(), ['pve2', 'pve1', 'pve3'], 3],
     ['a deployed class', deploy(3), ['pve2', 'pve1', 'pve3'], 0],

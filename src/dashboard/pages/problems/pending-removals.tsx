@@ -4,7 +4,7 @@ import { DataTable } from '../../components/data-table.tsx';
 import { Card } from '../../components/page.tsx';
 import { mutate } from '../../live/client.ts';
 import { graphql, mutation, type ResultOf } from '../../live/graphql.ts';
-import { useQuery } from '../../live/queries.ts';
+import { refetchAll, useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 
 const removalFields = graphql(`
@@ -29,30 +29,19 @@ const removalsDocument = graphql(
   [removalFields],
 );
 
-const approveDocument = graphql(mutation('approveRemovals', 'removals { ...PendingRemovalRow } digest'), [
-  removalFields,
-]);
+const approveDocument = graphql(
+  mutation('approveRemovals', 'removals { ...PendingRemovalRow } caution digest'),
+  [removalFields],
+);
 
 type Removals = ResultOf<typeof removalsDocument>['pendingRemovals'];
 
 /** Lists a cluster's pending removals and lets an administrator approve them. */
 export function PendingRemovals({ clusterId }: { clusterId: string }) {
-  const { data, refetch } = useQuery(removalsDocument, { clusterId }, { kinds: ['clusters', 'runs'] });
+  const { data } = useQuery(removalsDocument, { clusterId }, { kinds: ['clusters', 'runs'] });
   const [isReviewing, setReviewing] = useState(false);
   const removals = data?.pendingRemovals ?? [];
   if (removals.length === 0) return null;
-  const approve = async ({ dryRun, expectedDigest }: ActionRequest, reviewed?: Removals) => {
-    const vmids = reviewed?.map(({ vmid }) => vmid);
-    const payload = await mutate(approveDocument, {
-      clusterId,
-      vmids,
-      confirm: clusterId,
-      dryRun,
-      expectedDigest,
-    });
-    if (!dryRun) await refetch();
-    return { ...payload, plan: payload.removals };
-  };
   return (
     <Card title="Pending removals">
       {canActAs('ADMIN') && removals.some(({ needsApproval }) => needsApproval) && (
@@ -63,19 +52,46 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
         </div>
       )}
       <RemovalTable removals={removals} />
-      {isReviewing && (
-        <ActionSheet<Removals>
-          title="Approve removals"
-          start="Approve deletion"
-          success="Removals approved."
-          warning="Later replication runs will permanently delete these templates."
-          submit={approve}
-          hasWork={(reviewed) => reviewed.length > 0}
-          describe={(reviewed) => <RemovalTable removals={reviewed} />}
-          onClose={() => setReviewing(false)}
-        />
-      )}
+      {isReviewing && <ApprovalSheet clusterId={clusterId} onClose={() => setReviewing(false)} />}
     </Card>
+  );
+}
+
+interface ApprovalSheetProps {
+  readonly clusterId: string;
+  /** Defaults to all removals that need approval. */
+  readonly vmids?: number[];
+  onClose(): void;
+}
+
+type Approval = ResultOf<typeof approveDocument>['payload'];
+
+/** Lists the removals that need approval, and approves exactly those. */
+export function ApprovalSheet({ clusterId, vmids, onClose }: ApprovalSheetProps) {
+  const approve = async ({ dryRun, expectedDigest }: ActionRequest, reviewed?: Approval) => {
+    const payload = await mutate(approveDocument, {
+      clusterId,
+      vmids: reviewed?.removals.map(({ vmid }) => vmid) ?? vmids,
+      confirm: clusterId,
+      dryRun,
+      expectedDigest,
+    });
+    if (!dryRun) refetchAll();
+    return { ...payload, plan: payload };
+  };
+  const warning = 'Later replication runs will permanently delete these templates.';
+  return (
+    <ActionSheet<Approval>
+      title="Approve removals"
+      start="Approve deletion"
+      success="Removals approved."
+      warning={warning}
+      word={({ caution }) => (caution === null ? {} : { warning: `${warning} ${caution}` })}
+      submit={approve}
+      hasWork={({ removals }) => removals.length > 0}
+      describe={({ removals }) => <RemovalTable removals={removals} />}
+      onClose={onClose}
+    />
   );
 }
 
