@@ -293,7 +293,7 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
     storages,
     guests: toObservedGuests(resources.guests, guestReads),
     templates,
-    gone: [...collected.free, ...findFormerTemplates(guestReads)].sort((a, b) => a - b),
+    gone: [...collected.free, ...findFormerTemplates(guestReads, collected.known)].sort((a, b) => a - b),
     complete:
       nodes.every(({ listed }) => listed) &&
       guestReads.every(({ failure }) => !failure) &&
@@ -308,10 +308,14 @@ function hideUnfinished(result: GuestReadResult, storages: readonly ObservedStor
     : result;
 }
 
-/** Finds guests that are not templates according to both the resource list and their configuration. */
-function findFormerTemplates(guestReads: readonly GuestReadResult[]): number[] {
+/**
+ * Finds guests that are not templates according to both the resource list and their configuration. The list has no flag
+ * yet for a guest that has just taken a template's VMID, and no later poll would show that change.
+ */
+function findFormerTemplates(guestReads: readonly GuestReadResult[], known: ReadonlySet<number>): number[] {
   return guestReads
-    .filter(({ row, read }) => row.template === false && read && !read.details)
+    .filter(({ row }) => row.template === false || (row.template === undefined && known.has(row.vmid)))
+    .filter(({ read }) => read && !read.details)
     .map(({ row }) => row.vmid);
 }
 

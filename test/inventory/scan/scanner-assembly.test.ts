@@ -66,6 +66,12 @@ describe('assembleObservation', () => {
       { gone: [100] },
     ],
     [
+      'reports a template as gone if a regular guest has taken its VMID, and the guest list has no flag yet',
+      { row: row(), read: config },
+      [100],
+      { gone: [100] },
+    ],
+    [
       'does not report a template as gone while the guest list still shows it as a template',
       { row: row({ template: true }), read: config },
       [100],
