@@ -1,7 +1,7 @@
 /** Finds the kept image that was deleted without a rebuild. People delete a build because it is bad, so lists put it last. */
-import type { TemplateProfile } from './lineage/profile.ts';
+import { getHomePool, type TemplateProfile } from './lineage/profile.ts';
 
-type Build = Pick<TemplateProfile, 'name' | 'pool' | 'discoveredAt'> &
+type Build = Pick<TemplateProfile, 'name' | 'pool' | 'inheritedPool' | 'discoveredAt'> &
   Partial<Pick<TemplateProfile, 'history'>>;
 
 /**
@@ -17,8 +17,9 @@ export function markDeletedBuilds<Image extends { readonly original: Build; read
   originals: readonly Build[],
 ): (Image & { isDeletedBuild: boolean })[] {
   const marked = images.map((image) => {
-    const { name, pool, discoveredAt } = image.original;
-    const isNamesake = (other: Build) => other.name === name && other.pool === pool;
+    const { name, discoveredAt } = image.original;
+    const isNamesake = (other: Build) =>
+      other.name === name && getHomePool(other) === getHomePool(image.original);
     const isNewest = images.find(({ original }) => isNamesake(original)) === image;
     const later = originals.filter((other) => isNamesake(other) && other.discoveredAt >= discoveredAt);
     // A recovered original is not a further build.

@@ -60,6 +60,7 @@ interface Located {
 interface PooledNamesake extends Partial<Located> {
   readonly name: string;
   readonly pool?: string | undefined;
+  readonly inheritedPool?: string | undefined;
   readonly row?: Located | undefined;
   readonly holdsName: boolean;
   readonly nameHolders: readonly Located[];
@@ -76,9 +77,9 @@ export function isSplitBetweenPools(
 ): boolean {
   const served = new Set(group.flatMap(({ nameHolders }) => nameHolders.map(({ node }) => node)));
   const hasOtherPool = (node: string | null, pool: string | undefined) =>
-    group.some((other) => (other.row ?? other).node === node && other.pool !== pool);
+    group.some((other) => (other.row ?? other).node === node && (other.pool ?? other.inheritedPool) !== pool);
   return group.some(
-    ({ holdsName, replicas, pool, name }) =>
+    ({ holdsName, replicas, inheritedPool, pool = inheritedPool, name }) =>
       holdsName &&
       replicas.some(
         (replica) =>

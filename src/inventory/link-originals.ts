@@ -160,7 +160,7 @@ export function describeLinkedOriginal(
     row && readProfile(row),
     parseProfile(row?.previousProfile),
   ].find((profile) => profile && profile.generation === generation);
-  if (recorded) return { ...recorded, clusterId };
+  if (recorded) return { ...recorded, clusterId, rebuildGuest: row && readProfile(row).rebuildGuest };
   // The lost original is at least as old as its copy.
   const discoveredAt = times?.copiedAt?.getTime() ?? own.discoveredAt;
   return { ...own, clusterId, vmid, discoveredAt, isEstimate: true };

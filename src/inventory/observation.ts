@@ -11,6 +11,8 @@ import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Inheritance } from './inheritance/values.ts';
 import type { Marker } from './lineage/marker.ts';
+import type { PoolClaim } from './rebuilds/pool-claim.ts';
+import type { RebuildGuests } from './rebuilds/unconverted.ts';
 import type { Settings } from './settings.ts';
 import type { Verdict } from './trust/verdict.ts';
 
@@ -205,6 +207,8 @@ export interface ObservedTemplate {
   mayBeBackup?: boolean;
   /** Set by `proveObservation` if the template is an original, and its cluster has no trust rule. */
   verdict?: Verdict;
+  /** Set by `proveObservation` if the template was read. Null for a copy, and if it may have been in a pool. */
+  poolClaim?: PoolClaim | null;
   failure?: Reason;
 }
 
@@ -257,6 +261,8 @@ export interface ClusterObservation {
   trust?: TrustRule;
   /** The originals that links may have copied to this cluster. Set by `proveObservation`. */
   originals?: LinkedOriginals;
+  /** By the VMID of an original. Set by `proveObservation`, which omits the records that stay as they are. */
+  rebuildGuests?: ReadonlyMap<number, RebuildGuests>;
   /** Set by `addAccess`. */
   access?: ObservedAccess;
   nodes: ObservedNode[];

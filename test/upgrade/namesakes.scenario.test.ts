@@ -73,3 +73,21 @@ test.each([
   await site.settle();
   expect(await site.hub.mutate('deployClass', { classId: 1 })).toBe(error);
 });
+
+test("an original without a pool that stood beside a pool's at the upgrade stays unrelated", async () => {
+  const site = await openSite();
+  await site.make(300, 'ours');
+  await site.setPool('templates', [300]);
+  await site.settle();
+  await site.make(301, 'newer', { name: 'other' });
+  await site.settle();
+  await site.hub.stop();
+  await site.simulator.control({ do: 'set-guest', vmid: 301, config: { name: 'web' } });
+  await site.hub.runCommand(({ context: { store } }) =>
+    store.prisma.template.updateMany({ where: { vmid: 301 }, data: { name: 'web', poolClaim: null } }),
+  );
+  await site.hub.start();
+  await site.settle(24);
+  expect(await site.lookUp()).toEqual(['ours', 'ours', 'ours']);
+  expect(await site.listWarnings()).toEqual([]);
+});

@@ -175,6 +175,19 @@ const copiedByHand: Workflow = {
   },
 };
 
+/** Checks for 15 minutes that neither a lookup nor a replica's name gives an older image. */
+async function expectNoReturn(admin: Administrator, older: Template): Promise<void> {
+  const { lab } = admin;
+  const cluster = { ...lab, id: clusterId };
+  for (let minutes = 0; minutes < 15; minutes++) {
+    await lab.sleep(minute);
+    for (const node of lab.nodes)
+      notEqual(await lookUp(lab, cluster, node, name), older.label, `${node} has gone back`);
+    for (const { node, label } of await listNamedReplicas(admin, cluster, name))
+      notEqual(label, older.label, `The replica on ${node} has gone back`);
+  }
+}
+
 const slowRebuild: Workflow = {
   ...suffixed,
   title: 'rebuild for 15 minutes, while another node has an older build without replicas',
@@ -191,19 +204,26 @@ const slowRebuild: Workflow = {
     await expectName(admin, second);
     await admin.wait(minute);
     await admin.delete(second);
-    const cluster = { ...lab, id: clusterId };
-    const whileInstalling = async () => {
-      for (let minutes = 0; minutes < 15; minutes++) {
-        await lab.sleep(minute);
-        for (const node of lab.nodes)
-          notEqual(await lookUp(lab, cluster, node, name), older.label, `${node} has gone back`);
-        for (const { node, label } of await listNamedReplicas(admin, cluster, name))
-          notEqual(label, older.label, `The replica on ${node} has gone back`);
-      }
-    };
+    const whileInstalling = () => expectNoReturn(admin, older);
     const third = await admin.make({ name, whileInstalling });
     await expectName(admin, third);
     await expectCalm(admin, third);
+  },
+};
+
+const besideDisplaced: Workflow = {
+  ...suffixed,
+  title: 'rebuild for 15 minutes, while an older build still has replicas',
+  async run(admin) {
+    const older = await publish(admin, { name });
+    const current = await admin.make({ name });
+    await expectName(admin, current);
+    await admin.wait(minute);
+    await admin.delete(current);
+    const whileInstalling = () => expectNoReturn(admin, older);
+    const rebuilt = await admin.make({ name, vmid: current.vmid, whileInstalling });
+    await expectName(admin, rebuilt);
+    await expectCalm(admin, rebuilt);
   },
 };
 
@@ -265,51 +285,53 @@ const nameInUse: Workflow = {
   },
 };
 
-/** Rebuilds a template into another pool or none, and runs the remedy that contains `verb`. */
-async function changePool(
-  admin: Administrator,
-  old: Template,
-  change: { pool?: string; vmid?: number },
-  verb: 'modify' | 'remove',
-): Promise<void> {
-  const { lab } = admin;
-  const listNamed = () => listNamedReplicas(admin, { ...lab, id: clusterId }, old.name);
-  const before = await listNamed();
-  await admin.delete(old);
-  const built = await admin.make({ name, ...change });
-  await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool);
-  await admin.wait(2 * minute);
-  await expectCopy(lab, old);
-  deepEqual(await listNamed(), before, 'The name must stay where it was');
-  if (verb === 'remove') admin.abandon(old.name);
-  await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool), verb);
-  await expectName(admin, built);
-  await expectCalm(admin, built);
-  if (verb === 'modify') await expectReplaced(admin, old);
-  else await expectRemoved(lab, old, 'The remedy must remove the old replicas');
-}
+const poolChanges = (['modify', 'remove'] as const).map((verb): Workflow => ({
+  ...suffixed,
+  title: `a rebuild under the same VMID gains a pool, and we ${verb === 'modify' ? 'move it' : 'remove the old replicas'}`,
+  hasTwoNodes: true,
+  hasContainer: verb === 'remove',
+  async run(admin) {
+    const { lab } = admin;
+    const old = await publish(admin, { name });
+    const listNamed = () => listNamedReplicas(admin, { ...lab, id: clusterId }, old.name);
+    const before = await listNamed();
+    await admin.delete(old);
+    const built = await admin.make({ ...ours, vmid: old.vmid });
+    await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool);
+    await admin.wait(2 * minute);
+    await expectCopy(lab, old);
+    deepEqual(await listNamed(), before, 'The name must stay where it was');
+    if (verb === 'remove') admin.abandon(old.name);
+    await applyRemedy(admin, await expectProblem(admin, 'WARNING', name, built.vmid, ours.pool), verb);
+    await expectName(admin, built);
+    await expectCalm(admin, built);
+    if (verb === 'modify') await expectReplaced(admin, old);
+    else await expectRemoved(lab, old, 'The remedy must remove the old replicas');
+  },
+}));
 
-const poolChanges = (['modify', 'remove'] as const).flatMap((verb): Workflow[] => {
-  const decision = verb === 'modify' ? 'we move it' : 'we remove the old replicas';
-  const settings = { ...suffixed, hasTwoNodes: true };
-  return [
-    {
-      ...settings,
-      title: `a rebuild under the same VMID gains a pool, and ${decision}`,
-      hasContainer: verb === 'remove',
-      async run(admin) {
-        const old = await publish(admin, { name });
-        await changePool(admin, old, { pool: ours.pool, vmid: old.vmid }, verb);
-      },
-    },
-    {
-      ...settings,
-      title: `a rebuild under a new VMID forgets its pool, and ${decision}`,
-      hasContainer: verb === 'modify',
-      run: async (admin) => changePool(admin, await publish(admin, ours), {}, verb),
-    },
-  ];
-});
+const withoutPool: Workflow = {
+  ...suffixed,
+  title: "rebuild a pool's template under new VMIDs, twice without the pool and then in it",
+  hasTwoNodes: true,
+  async run(admin) {
+    let old = await publish(admin, ours);
+    const beside = await admin.make({ name });
+    await expectName(admin, beside);
+    await expectCalm(admin, beside);
+    await admin.delete(old);
+    await passHours(admin, 2);
+    await expectReplaced(admin, old);
+    old = beside;
+    for (const recipe of [{ name }, ours]) {
+      await admin.delete(old);
+      const built = await admin.make(recipe);
+      await expectName(admin, built);
+      await expectCalm(admin, built);
+      old = built;
+    }
+  },
+};
 
 const foundTogether = (['set', 'modify'] as const).map((verb): Workflow => ({
   ...suffixed,
@@ -345,7 +367,8 @@ export const olderOriginals = [
   inTurn,
   copiedByHand,
   slowRebuild,
+  besideDisplaced,
 ].map(markAsAccident);
 export const undoing = [deleteBadBuild, renameBack].flatMap(alsoOverLink).map(markAsAccident);
-export const competingPools = [nameInUse, ...poolChanges, ...foundTogether].map(markAsAccident);
+export const competingPools = [nameInUse, ...poolChanges, withoutPool, ...foundTogether].map(markAsAccident);
 export const sharedNames = [...olderOriginals, ...undoing, ...competingPools];

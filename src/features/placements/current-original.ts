@@ -5,6 +5,7 @@
  * are renamed to `namesake-<vmid>-deb`. Nothing is deleted. The choice is not stored, because those names record it.
  */
 import { compareChanges, compareDiscovery, dateBuild } from '../../inventory/lineage/discovery-order.ts';
+import { getHomePool } from '../../inventory/lineage/profile.ts';
 import {
   findRebuild,
   findStandInBlocker,
@@ -12,6 +13,7 @@ import {
   supersedes,
   type StandInCandidate,
 } from '../../inventory/lineage/successors.ts';
+import type { RebuildGuest } from '../../inventory/rebuilds/unconverted.ts';
 
 /** An original that exists, or that is missing and may be rebuilt. */
 export interface Namesake extends StandInCandidate {
@@ -22,6 +24,8 @@ export interface Namesake extends StandInCandidate {
   readonly node: string | null;
   /** Set if the original is missing: `WAITING` during the waiting period for a rebuild, and `TIMED_OUT` after it. */
   readonly missing?: 'WAITING' | 'TIMED_OUT';
+  /** Set while it is `WAITING`, if a regular guest looks like its rebuild. `nodes` have had its image. */
+  readonly rebuild?: RebuildGuest & { readonly nodes: readonly string[] };
   /** Whether other nodes can clone its image already. */
   readonly hasReplicas: boolean;
   /** Whether any of its replicas has the shared name. */
@@ -49,9 +53,38 @@ export type Standing = 'CURRENT' | 'DISPLACED' | 'OTHER_POOL' | 'CONTESTED';
  * 1. Start with the original whose replicas hold the name. If there are several or none, `byPrecedence` decides.
  * 2. If that original is missing, continue with its replacement (`findReplacement`).
  * 3. If a newer original `displaces` that original or one of its manual copies, choose the newer one.
+ * 4. If the result is an original that a missing one has displaced, stay with that one while it `isBeingRebuilt`.
  */
 export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly Item[]): Item | undefined {
   const ranked = namesakes.toSorted(byPrecedence);
+  const chosen = chooseByNames(ranked);
+  if (!chosen || chosen.missing) return chosen;
+  // A missing original is listed once by its record, and once for each of its builds that has replicas.
+  const [awaited] = ranked
+    .filter((lost) => isBeingRebuilt(lost, chosen))
+    .sort(
+      (a, b) => Number(b.holdsName) - Number(a.holdsName) || Number(b.hasReplicas) - Number(a.hasReplicas),
+    );
+  return awaited ?? chosen;
+}
+
+/**
+ * Returns whether `older` must wait for the rebuild of `lost`. If the nodes have returned to `older` already, only a
+ * prompt rebuild takes the name back. A later one follows a rollback, and would bring the bad image back.
+ */
+function isBeingRebuilt(lost: Namesake, older: Namesake): boolean {
+  const { rebuild } = lost;
+  if (!rebuild || getHomePool(lost) !== getHomePool(older)) return false;
+  // A build that the policy excluded, or that had lost a disk, never had the name.
+  if (!lost.hasReplicas && !isAvailable({ ...lost, missing: undefined })) return false;
+  const isElsewhere = older.node !== null && !rebuild.nodes.includes(older.node);
+  const isManualCopy = isElsewhere && isSameBuild(lost, older) && compareChanges(lost, older) === 0;
+  const isNewer = !isManualCopy && (supersedes(lost, older) || wasChangedAfter(lost, older));
+  if (rebuild.isPrompt && isNewer) return true;
+  return lost.holdsName && hasLostName(older);
+}
+
+function chooseByNames<Item extends Namesake>(ranked: readonly Item[]): Item | undefined {
   const available = ranked.filter(isAvailable);
   const named = ranked.filter(({ holdsName }) => holdsName);
   const candidates =
@@ -60,7 +93,10 @@ export function chooseCurrentOriginal<Item extends Namesake>(namesakes: readonly
       : ranked.filter((item) => isAvailable(item) || isAwaitingRebuild(item, available));
   const [first] = candidates;
   // A link copy has the pool of its original, which people in the source can change.
-  if (!first || candidates.some((item) => item.pool !== first.pool && !isFromLink(item, first)))
+  if (
+    !first ||
+    candidates.some((item) => getHomePool(item) !== getHomePool(first) && !isFromLink(item, first))
+  )
     return undefined;
   const previous = first.missing ? findReplacement(first, available) : first;
   if (!previous) return first;
@@ -76,7 +112,7 @@ export function getStanding(
   namesakes: readonly Namesake[],
 ): Standing {
   if (!current) return 'CONTESTED';
-  if (item.pool !== current.pool) return 'OTHER_POOL';
+  if (getHomePool(item) !== getHomePool(current)) return 'OTHER_POOL';
   const copies = current.missing
     ? []
     : namesakes.filter((other) => isAvailable(other) && areManualCopies(other, current));
@@ -153,7 +189,7 @@ function isSameBuild(a: Namesake, b: Namesake): boolean {
 
 /** Compares the pools even if a profile is only estimated, so that a database loss cannot move a name to another pool. */
 function canStandInWithinPool(item: Namesake, other: Namesake): boolean {
-  return item.pool === other.pool && findStandInBlocker(item, other, false) === undefined;
+  return getHomePool(item) === getHomePool(other) && findStandInBlocker(item, other, false) === undefined;
 }
 
 /** Returns whether the replicas' names show that `other` has displaced `item`. This evidence survives a database loss. */
@@ -161,7 +197,8 @@ function wasDisplacedBy(item: Namesake, other: Namesake): boolean {
   return hasLostName(item) && !other.hasYielded && !supersedes(item, other);
 }
 
-function hasLostName({ hasYielded, holdsName }: Namesake): boolean {
+/** Returns whether an original has replicas, and all of them have yielded the name. */
+export function hasLostName({ hasYielded, holdsName }: Namesake): boolean {
   return hasYielded && !holdsName;
 }
 

@@ -3,8 +3,9 @@
  * the original ends that wait, because nothing shows whether the backup that holds it will take minutes or days.
  * Everything here is pure.
  */
-import { isAvailable, type Namesake } from './current-original.ts';
+import { hasLostName, isAvailable, type Namesake } from './current-original.ts';
 import { isSourceDelay, type NodePlacement } from './placement.ts';
+import type { SnapshotTemplate } from './snapshot.ts';
 
 /** Lists the IDs of the outdated replicas whose update or replacement waits for a lock on their original. */
 export function listCopiesAwaitingLock(
@@ -17,14 +18,20 @@ export function listCopiesAwaitingLock(
 }
 
 /**
- * Returns whether a node has had the current image under the name. It does not go back to a displaced original while
- * that image is rebuilt, or while its original's node is off.
+ * Returns whether a node has had the current image, or the one that it replaces, under the name. It does not go back to
+ * a displaced original while that image is rebuilt, or while its original's node is off.
  */
 export function hasHadCurrentImage(
-  current: (Namesake & { readonly nameHolders: readonly { node: string | null }[] }) | undefined,
+  current:
+    | (Namesake & { readonly nameHolders: readonly Pick<SnapshotTemplate, 'node' | 'state'>[] })
+    | undefined,
+  displaced: Namesake,
   node: string,
 ): boolean {
   if (!current || current.missing === 'TIMED_OUT' || current.hasMissingDisk) return false;
+  if (current.rebuild?.nodes.includes(node)) return true;
+  // The node of the deleted original has no replica that shows it.
+  if (hasLostName(displaced) && current.nameHolders.some(({ state }) => state === 'OUTDATED')) return true;
   return current.nameHolders.some((replica) => replica.node === node);
 }
 

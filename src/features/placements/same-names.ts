@@ -2,7 +2,7 @@
 
 import type { Integrity } from '../../../prisma/types.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
-import { toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import { getHomePool, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
 import { findStandInBlocker, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Standing } from './current-original.ts';
@@ -86,6 +86,6 @@ export function groupMergedOriginals<Item extends Pick<ProfiledOriginal, 'name' 
 ): Item[][] {
   // Originals in different pools are merged only if they belong to the same family version.
   const toKey = ({ name, versionId, profile }: Item) =>
-    JSON.stringify([profile.kind, name, versionId ?? profile.pool]);
+    JSON.stringify([profile.kind, name, versionId ?? getHomePool(profile)]);
   return [...Map.groupBy(merged, toKey).values()];
 }

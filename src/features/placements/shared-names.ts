@@ -102,7 +102,7 @@ function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[])
   const bySource = Map.groupBy(attached, ({ sourceVmid }) => sourceVmid);
   const byBuild = Map.groupBy(detached, ({ sourceVmid, buildId }) => `${sourceVmid} ${buildId}`);
   const baseReplicas = listBaseReplicas(templates);
-  return [
+  const namesakes = [
     ...originals.map((row) => describeOriginal(row, bySource.get(row.vmid) ?? [], cluster)),
     ...[...byBuild.values()].flatMap(
       (replicas) => describeAbsentOriginal(replicas, cluster, baseReplicas) ?? [],
@@ -114,6 +114,23 @@ function listNamesakes(cluster: ClusterSnapshot, originals: readonly Original[])
       missing: 'WAITING' as const,
     })),
   ];
+  return namesakes.map((item) => (item.missing === 'WAITING' ? addRebuild(item, cluster) : item));
+}
+
+/** The record of a deleted original has its rebuild. For one in another cluster, the profile of its link copy has it. */
+function addRebuild(
+  item: RecordedNamesake,
+  { deleted = [], nodes, policy }: ClusterSnapshot,
+): RecordedNamesake {
+  const record = deleted.find(({ vmid, name }) => vmid === item.vmid && name === item.name);
+  const row = item.clusterId === undefined ? record : item.row;
+  const guest = row?.profile.rebuildGuest;
+  if (!row || !guest) return item;
+  const isShared = row.onSharedStorage === true && policy.sharedStorage === 'skip';
+  const served = isShared
+    ? nodes.map(({ name }) => name)
+    : [row, ...item.replicas].flatMap(({ node }) => node ?? []);
+  return { ...item, rebuild: { ...guest, nodes: served } };
 }
 
 function describeOriginal(
@@ -250,6 +267,7 @@ function mustYield(
     return placement.original || placement.status === 'SHARED' || other.nameHolders.some(isOnNode);
   });
   if (standing === 'OTHER_POOL') return true;
+  if (standing === 'DISPLACED' && current?.rebuild?.nodes.includes(node ?? '')) return true;
   const currentPlacements = namesakes.flatMap((other) =>
     other.standing === 'CURRENT' ? (findPlacement(other.row?.vmid, node) ?? []) : [],
   );

@@ -5,6 +5,7 @@ import { mutationStep, type Remedy, type RemedyStep } from '../../domain/remedy.
 import { isTrusted } from '../../domain/trust.ts';
 import { isUnchangedCopy } from '../../inventory/images.ts';
 import { readKeptImages, type KeptImage } from '../../inventory/kept-images.ts';
+import { getHomePool } from '../../inventory/lineage/profile.ts';
 import type { TemplateRow } from '../../inventory/template-rows.ts';
 import { hasBehavior, isTooOldToReceive } from '../../proxmox/versions.ts';
 import type { Database } from '../../store/database.ts';
@@ -106,12 +107,12 @@ export function suggestReplacement(
   const image = images.find(({ damagedOriginal }) => damagedOriginal?.id === original.id);
   if (!image?.damagedOriginal) return undefined;
   const cluster = evaluation.clusters.find(({ id }) => id === image.copy.clusterId);
-  const { name, pool, discoveredAt } = image.original;
+  const { name, discoveredAt } = image.original;
   const successor = cluster?.originals.find(
     ({ profile, integrity }) =>
       integrity === 'VERIFIED' &&
       profile.name === name &&
-      profile.pool === pool &&
+      getHomePool(profile) === getHomePool(image.original) &&
       profile.discoveredAt > discoveredAt &&
       profile.history === 'RECOVERED',
   );

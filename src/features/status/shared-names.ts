@@ -5,6 +5,7 @@ import { formatBytes } from '../../guests/index.ts';
 import type { KeptImage } from '../../inventory/kept-images.ts';
 import { isAdoptedOriginal } from '../../inventory/lineage/adoption.ts';
 import { compareDiscovery } from '../../inventory/lineage/discovery-order.ts';
+import { getHomePool } from '../../inventory/lineage/profile.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import {
   isAvailable,
@@ -17,11 +18,14 @@ import {
 } from '../placements/index.ts';
 import { hasReplicaName } from './clones-by-name.ts';
 import { addSentence, formatGuest, type ProblemSource } from './problem.ts';
+import { listHeldBack } from './rebuilds.ts';
 import { readImagesOf, suggestRecovery } from './recoveries.ts';
 import { createDeleteRemedy, createRemoveRemedy, createRenameStep } from './template-remedies.ts';
 
 const conflict = { kind: 'CONFLICT', subject: 'templates' } as const;
 const notNewer = { ...conflict, code: 'SAME_NAME_NOT_NEWER', title: 'Conflicting templates' } as const;
+const older = { ...conflict, code: 'SAME_NAME_OLDER', title: 'Older original' } as const;
+const clonedByName = 'It has the name that replicas have, so cloning by name can give its old image';
 
 export const readSharedNames: ProblemSource = async (store, clusterIds, clock) => {
   const evaluation = await readEvaluation({ store, clock });
@@ -32,6 +36,7 @@ export const readSharedNames: ProblemSource = async (store, clusterIds, clock) =
   const images = await readImagesOf(store.prisma, orphans);
   return clusters.flatMap((cluster) => [
     ...cluster.sharedNames.flatMap((shared) => listDisplaced(shared, cluster)),
+    ...cluster.sharedNames.flatMap((shared) => listHeldBackNamesakes(shared, cluster)),
     ...cluster.sharedNames.flatMap((shared) => listLostLinkCopies(shared, store.scope?.clusters)),
     ...cluster.sharedNames.flatMap((shared) => describePools(shared, cluster, { images, evaluation }) ?? []),
     ...cluster.originals.flatMap((original) => describePassedOver(original, cluster) ?? []),
@@ -59,6 +64,16 @@ function listDisplaced({ current, namesakes }: SharedName, cluster: ClusterEvalu
   });
 }
 
+/** Keeps the warning about an older original that tools can clone by name while the current one is rebuilt. */
+function listHeldBackNamesakes(shared: SharedName, cluster: ClusterEvaluation): Problem[] {
+  return listHeldBack(shared)
+    .filter((row) => row.sourceClusterId === null && hasReplicaName(row, cluster))
+    .map((row) => {
+      const summary = `${formatGuest(row)} is older than the template that is being rebuilt. ${clonedByName}`;
+      return createProblem(row, { ...older, summary, remedies: [createRenameRemedy(row)] });
+    });
+}
+
 function describeOlder(
   { row, replicas }: Required<Pick<RecordedNamesake, 'row' | 'replicas'>>,
   winner: EvaluatedOriginal,
@@ -66,7 +81,7 @@ function describeOlder(
 ): Problem {
   const isClonedByName = hasReplicaName(row, cluster);
   const risk = isClonedByName
-    ? 'It has the name that replicas have, so cloning by name can give its old image'
+    ? clonedByName
     : 'Lookups no longer return it, but a tool that searches Proxmox may';
   const bytes = replicas.reduce((sum, { diskBytes }) => sum + Number(diskBytes), 0);
   const space = `${replicas.length === 1 ? 'Its replica takes' : `Its ${replicas.length} replicas take`} up to ${formatBytes(bytes)}`;
@@ -78,9 +93,7 @@ function describeOlder(
   // Displacement by a link copy is always a warning, because nobody in this cluster made the newer template.
   const isUnchosen = winner.sourceClusterId !== null;
   return createProblem(row, {
-    ...conflict,
-    code: 'SAME_NAME_OLDER',
-    title: 'Older original',
+    ...older,
     severity: isUnchosen || isClonedByName ? 'WARNING' : 'INFO',
     summary,
     message: `${summary}. ${fallback}`,
@@ -128,16 +141,17 @@ function describePools(
   cluster: ClusterEvaluation,
   { images, evaluation }: { images: readonly KeptImage[]; evaluation: Evaluation },
 ): Problem | undefined {
-  const countInPool = ({ pool }: RecordedNamesake) => namesakes.filter((item) => item.pool === pool).length;
+  const countInPool = (member: RecordedNamesake) =>
+    namesakes.filter((item) => getHomePool(item) === getHomePool(member)).length;
   // The remedy is for the odd one out.
   const others = namesakes
     .filter((item) => isAvailable(item) && (item.standing === 'OTHER_POOL' || item.standing === 'CONTESTED'))
     .toSorted((a, b) => countInPool(a) - countInPool(b) || b.discoveredAt - a.discoveredAt);
   const [odd] = others;
-  const owner = current ?? namesakes.find(({ pool }) => pool !== odd?.pool);
+  const owner = current ?? namesakes.find((item) => odd && getHomePool(item) !== getHomePool(odd));
   if (!odd?.row || !owner) return undefined;
   const { clusterId, vmid } = odd.row;
-  const move = createMoveRemedy(odd, owner.pool);
+  const move = createMoveRemedy(odd, getHomePool(owner));
   const report = (details: Pick<Problem, 'severity' | 'summary' | 'message' | 'remedies'>) => ({
     ...createProblem(
       { clusterId, nodes: [...new Set(others.flatMap(({ row }) => row?.node ?? []))].sort() },
@@ -209,7 +223,8 @@ function describePlace(item: RecordedNamesake): string {
   return `${item.row ? formatGuest(item.row) : item.vmid} is ${describePool(item)}`;
 }
 
-function describePool({ pool }: RecordedNamesake): string {
+function describePool({ pool, inheritedPool }: RecordedNamesake): string {
+  if (inheritedPool !== undefined) return `counted in pool ${inheritedPool}`;
   return pool === undefined ? 'in no pool' : `in pool ${pool}`;
 }
 
@@ -253,6 +268,8 @@ function createMoveRemedy(
   { vmid, pool = '', clusterId }: RecordedNamesake,
   target: string | undefined,
 ): Remedy {
+  if (pool === '' && target === undefined)
+    return createRemedy('If they are builds of one template, put them into one pool');
   const command = `pveum pool modify ${quoteShell(target ?? pool)} --vms ${vmid} ${target ? '--allow-move' : '--delete'} 1`;
   const label = `If ${vmid} is a copy or build of the same template, move it ${target ? `into pool ${target}` : 'out of its pool'}`;
   return {

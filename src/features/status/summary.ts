@@ -21,6 +21,7 @@ import { operationTopic } from './operations.ts';
 import { placementTopic } from './placements.ts';
 import type { Topic } from './problem.ts';
 import { describeUnconfirmedPromotions } from './promotions.ts';
+import { rebuildTopic } from './rebuilds.ts';
 import { readScanFindings } from './scan-findings.ts';
 import { readStalledRuns } from './stalls.ts';
 import { listReplicasElsewhere, listStorageProblems } from './storages.ts';
@@ -35,6 +36,7 @@ const topics: readonly Topic[] = [
   placementTopic,
   aliasTopic,
   templateTopic,
+  rebuildTopic,
   buildTopic,
   operationTopic,
   {

@@ -2,7 +2,7 @@
 import { actsAsOriginal } from '../../domain/template-role.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { readLostProfile } from './adoption.ts';
-import { readProfile, type TemplateProfile } from './profile.ts';
+import { getHomePool, readProfile, type TemplateProfile } from './profile.ts';
 import { isPublished } from './publication.ts';
 
 /** What is known about the original from which a guest was made. */
@@ -25,5 +25,7 @@ export function findOrigin(row: TemplateRow, rows: readonly TemplateRow[]): Temp
 export function isSameTemplate(a: Origin, b: Origin): boolean {
   if (a.name !== b.name) return false;
   if (!a.kind || !b.kind) return true;
-  return a.kind === b.kind && (a.pool === b.pool || [a, b].some(({ isEstimate }) => isEstimate));
+  return (
+    a.kind === b.kind && (getHomePool(a) === getHomePool(b) || [a, b].some(({ isEstimate }) => isEstimate))
+  );
 }

@@ -6,6 +6,8 @@ import { z } from 'zod';
 import { TemplateHistory, type Integrity } from '../../../prisma/types.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { ObservedTemplate, TemplateDetails } from '../observation.ts';
+import { getInheritedPool, parsePoolClaim } from '../rebuilds/pool-claim.ts';
+import { parseRebuildGuests, rebuildGuestSchema } from '../rebuilds/unconverted.ts';
 import { isOtherGuest, readStamp } from '../stamps/stamp.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import { isDataDisk, listStorageNames } from './generation.ts';
@@ -17,6 +19,8 @@ const profileSchema = z.object({
   name: z.string(),
   tags: z.array(z.string()).readonly(),
   pool: z.string().optional(),
+  /** The pool that it counts as a member of, although it is in none (see `rebuilds/omitted-pool.ts`). */
+  inheritedPool: z.string().optional(),
   kind: z.enum(['qemu', 'lxc']),
   dataDisks: z.int(),
   /** The storages of its disks, sorted. A stored profile may lack them. */
@@ -38,11 +42,21 @@ const profileSchema = z.object({
   history: z.enum(TemplateHistory),
   /** The generation that the profile describes. */
   generation: z.string().optional(),
+  /** Set if it was deleted, and a regular guest looks like its rebuild (see `rebuilds/unconverted.ts`). */
+  rebuildGuest: rebuildGuestSchema.optional(),
 });
 
 export interface TemplateProfile extends Readonly<z.output<typeof profileSchema>> {
   /** Whether the original has no record, so that a copy's facts were used. Its pool and age are then unknown. */
   readonly isEstimate?: boolean;
+}
+
+/** Returns the pool in which an original competes for its name. Only `pool` matters to permissions and selectors. */
+export function getHomePool({
+  pool,
+  inheritedPool,
+}: Pick<TemplateProfile, 'pool' | 'inheritedPool'>): string | undefined {
+  return pool ?? inheritedPool;
 }
 
 /** Parses a stored profile. */
@@ -61,6 +75,8 @@ export const profileColumns = {
   name: true,
   tags: true,
   pool: true,
+  poolClaim: true,
+  rebuildGuests: true,
   kind: true,
   dataDisks: true,
   storageNames: true,
@@ -101,6 +117,7 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     name: row.name,
     tags: splitNames(row.tags ?? ''),
     pool: row.pool ?? undefined,
+    inheritedPool: getInheritedPool(parsePoolClaim(row.poolClaim), row.name),
     kind: fromRowKind(row.kind ?? 'QEMU'),
     dataDisks: row.dataDisks ?? 1,
     storages: row.storageNames ? splitNames(row.storageNames) : undefined,
@@ -112,6 +129,7 @@ function readOwnProfile(row: ProfileRow): TemplateProfile {
     builtAt: row.builtAt?.getTime(),
     history: row.history ?? 'UNKNOWN',
     generation: row.generation ?? undefined,
+    rebuildGuest: parseRebuildGuests(row.rebuildGuests).awaited,
   };
 }
 
@@ -119,7 +137,7 @@ export type ProfiledTemplate = Pick<
   ObservedTemplate,
   'vmid' | 'name' | 'details' | 'history' | 'mayBeBackup' | 'previousScanAt' | 'convertedAt'
 > &
-  Partial<Pick<ObservedTemplate, 'kind' | 'tags' | 'pool'>>;
+  Partial<Pick<ObservedTemplate, 'kind' | 'tags' | 'pool' | 'poolClaim'>>;
 
 /**
  * Returns a scanned template's own profile, as it will be once the scan is recorded.
@@ -134,12 +152,14 @@ export function toProfile(
 ): TemplateProfile {
   const { vmid, name, kind = 'qemu', tags = [], pool, details } = template;
   const ownRow = isNewlyDiscovered(template, row) ? undefined : row;
+  const { poolClaim = parsePoolClaim(ownRow?.poolClaim) } = template;
   return {
     ...readOwnProfile(ownRow ?? { vmid, name, discoveredAt: new Date(at) }),
     name,
     kind,
     tags,
     pool,
+    inheritedPool: getInheritedPool(poolClaim ?? undefined, name),
     history: ownRow?.history ?? template.history ?? 'UNKNOWN',
     ...(!ownRow && { previousScanAt: template.previousScanAt }),
     ...(!ownRow?.history && { convertedAt: template.convertedAt }),

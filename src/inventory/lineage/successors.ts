@@ -11,7 +11,7 @@
  * | Cannot stand in                               | None                                                         |
  */
 import { compareChanges, compareDiscovery, compareTimes } from './discovery-order.ts';
-import type { TemplateProfile } from './profile.ts';
+import { getHomePool, type TemplateProfile } from './profile.ts';
 
 /** The properties by which families and policies select a template. */
 export type TemplateIdentity = Pick<TemplateProfile, 'clusterId' | 'vmid' | 'name' | 'tags' | 'pool'>;
@@ -77,7 +77,7 @@ export function isFromLink(candidate: TemplateProfile, other: TemplateProfile): 
 
 /** Returns whether its pool shows that `candidate` is unrelated to the earlier template `other`. */
 export function isInOtherPool(candidate: TemplateProfile, other: TemplateProfile): boolean {
-  if (candidate.isEstimate || other.isEstimate || candidate.pool === other.pool) return false;
+  if (candidate.isEstimate || other.isEstimate || getHomePool(candidate) === getHomePool(other)) return false;
   // Deleting a guest removes it from its pool (`remove_vm_access` in pve-access-control), and few scripts add it again.
   // A recovery does add it again.
   return !(

@@ -13,6 +13,7 @@ import { keepRecordedGenerations } from '../lineage/recorded-generations.ts';
 import { readLinkedOriginals } from '../link-originals.ts';
 import { followMoves, hasGeneration, type MoveContext, type ScanMoveContext } from '../moves/evidence.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
+import { addRebuilds } from '../rebuilds/evidence.ts';
 import type { ClusterReader } from '../scan/reader.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { addVerdicts, readTrustRows } from '../trust/judgement.ts';
@@ -63,9 +64,13 @@ export async function proveObservation(
     proven,
     new Map(loaded.map(({ claim, row }) => [claim.vmid, row])),
   );
-  if (dated.trust) return dated;
   const rows = await readTrustRows(context.store, dated.clusterId);
-  return addVerdicts(dated, { rows, built: own.built, sources, readPermissions });
+  const judgement = { rows, built: own.built, sources, readPermissions };
+  return addRebuilds(
+    context.store.prisma,
+    dated.trust ? dated : await addVerdicts(dated, judgement),
+    judgement,
+  );
 }
 
 /**

@@ -32,6 +32,8 @@ export const blankRow: TemplateRow = {
   dataDisks: 1,
   sourceProfile: null,
   previousProfile: null,
+  rebuildGuests: null,
+  poolClaim: null,
   mayBeNewer: false,
   hasLostMarker: false,
   generation: null,

@@ -6,6 +6,8 @@ import type { Lineage } from '../lineage/lineage.ts';
 import { formatProfile, isNewlyDiscovered, readProfile } from '../lineage/profile.ts';
 import { formatDiskRecord } from '../moves/disk-record.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
+import { formatPoolClaim } from '../rebuilds/pool-claim.ts';
+import { formatRebuildGuests } from '../rebuilds/unconverted.ts';
 import { areShared, listCloneStorages, readCloneStorages } from '../shared-storage.ts';
 import { findContentChange } from '../stamps/stamp.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
@@ -52,6 +54,7 @@ export function toTemplateColumns(
     state,
     tags: [...tags].sort().join(';'),
     pool: pool ?? null,
+    ...toRebuildColumns(template, lineage, context.observation),
     imported: false,
     missingSince: null,
     ...(isNew && toDiscoveryColumns(template, row, context)),
@@ -70,6 +73,18 @@ export function toTemplateColumns(
     replicate: isSameClassBase ? undefined : false,
     ...(details && toDetailColumns(details)),
     ...(details && toStorageColumns(details, node, row, context.observation)),
+  };
+}
+
+function toRebuildColumns(
+  { vmid, poolClaim }: ObservedTemplate,
+  { role, origin }: Lineage,
+  { rebuildGuests }: ClusterObservation,
+): Partial<ScannedColumns> {
+  if (role !== 'original' || origin) return { poolClaim: null, rebuildGuests: null };
+  return {
+    poolClaim: poolClaim && formatPoolClaim(poolClaim),
+    rebuildGuests: formatRebuildGuests(rebuildGuests?.get(vmid) ?? { unrelated: [] }),
   };
 }
 

@@ -15,6 +15,7 @@ import { findLinkedLoss, findLinkedState, toLinkCopy } from '../link-originals.t
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { toDeadlineColumns } from '../previous-images.ts';
+import { formatRebuildGuests } from '../rebuilds/unconverted.ts';
 import { forgetUsage, hasMissedRebuild, readStamp, toStampColumns } from '../stamps/stamp.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { toVerdictColumns } from '../trust/verdict.ts';
@@ -151,6 +152,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
       for (const row of byVmid.get(vmid) ?? [])
         updateUnobservedRow(row, node, { ...scanned, result, resolved: lineages.get(vmid) });
   for (const row of rows) if (gone.has(row.vmid)) markRowMissing(row, { observation, result });
+  for (const row of rows) if (!templatesByVmid.has(row.vmid)) updateMissingRow(row, { observation, result });
   return result;
 }
 
@@ -411,6 +413,19 @@ interface MissingRowInput {
   isDuplicate?: true;
 }
 
+function toAwaitedColumns(
+  { vmid }: TemplateRow,
+  { rebuildGuests }: ClusterObservation,
+): Partial<ScannedColumns> {
+  const guests = rebuildGuests?.get(vmid);
+  return guests ? { rebuildGuests: formatRebuildGuests(guests) } : {};
+}
+
+function updateMissingRow(row: TemplateRow, { observation, result }: MissingRowInput): void {
+  const columns = row.state === 'MISSING' && findChangedColumns(row, toAwaitedColumns(row, observation));
+  if (columns) result.updates.push({ id: row.id, columns });
+}
+
 function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: MissingRowInput): void {
   if (row.state === 'MISSING') return;
   const missingSince = new Date(observation.at);
@@ -421,7 +436,14 @@ function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: 
   const detail = isDuplicate && 'duplicate of another template record';
   result.updates.push({
     id: row.id,
-    columns: { state: 'MISSING', missingSince, clusterId, reopenedAt, replicate: false },
+    columns: {
+      state: 'MISSING',
+      missingSince,
+      clusterId,
+      reopenedAt,
+      replicate: false,
+      ...toAwaitedColumns(row, observation),
+    },
   });
   const { id, vmid, node } = row;
   result.changes.push({ kind: 'MISSING', rowId: id, vmid, name: getProxmoxName(row), node, detail });

@@ -7,6 +7,7 @@ import { isNewlyDiscovered, isSameBase, toCandidateFacts } from '../lineage/prof
 import { hasNewDisk } from '../new-disks.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import { evidenceColumns } from '../proof/rules.ts';
+import { getInheritedPool, parsePoolClaim } from '../rebuilds/pool-claim.ts';
 import { fromRowKind, type TemplateRow } from '../template-rows.ts';
 import type { RecordedOriginal, ScannedOriginal, TrustInput } from './input.ts';
 import { readVerdict, type Verdict } from './verdict.ts';
@@ -16,6 +17,7 @@ export const trustColumns = {
   kind: true,
   tags: true,
   pool: true,
+  poolClaim: true,
   createdAt: true,
   missingSince: true,
   trustVerdict: true,
@@ -104,7 +106,7 @@ export function listRecordedVerdicts(rows: readonly TrustRow[]): Map<number, Ver
 }
 
 /** Imported rows can share a VMID. One that is not missing is preferred. */
-function indexRows(rows: readonly TrustRow[]): Map<number, TrustRow> {
+export function indexRows<Row extends TrustRow>(rows: readonly Row[]): Map<number, Row> {
   const existing = rows.filter(({ state }) => state !== 'MISSING');
   return new Map([...rows.toReversed(), ...existing.toReversed()].map((row) => [row.vmid, row]));
 }
@@ -125,6 +127,7 @@ function toRecord(row: TrustRow, yielding: StoredFacts['yielding']): RecordedOri
     tags: splitNames(row.tags),
     pool,
     linkPool: isLinkCopy ? (row.pool ?? undefined) : undefined,
+    inheritedPool: getInheritedPool(parsePoolClaim(row.poolClaim), name),
     verdict: readVerdict(row) ?? (holdsName ? { state: 'INHERITED', pool } : undefined),
     wasInService: wasInService(row),
     missingSince: row.missingSince?.getTime(),

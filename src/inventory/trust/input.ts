@@ -11,6 +11,8 @@ export interface Identity extends Omit<Predecessor, 'until' | 'isMoved'> {
 export interface RecordedOriginal extends Identity {
   /** The pool of a link copy. It is the policy's, and so says nothing about who maintains the original. */
   readonly linkPool?: string;
+  /** See `TemplateProfile.inheritedPool`. */
+  readonly inheritedPool?: string;
   readonly verdict?: Verdict;
   /** Whether it was neither untrusted nor unverified. */
   readonly wasInService: boolean;

@@ -6,7 +6,8 @@ import type { Identity, RecordedOriginal, ScannedOriginal, TrustInput } from './
 import { isInService, type Predecessor, type Verdict } from './verdict.ts';
 
 /** An original that is or was in service. */
-interface Peer extends Identity, Predecessor, Pick<RecordedOriginal, 'linkPool' | 'hasOrphans'> {
+interface Peer
+  extends Identity, Predecessor, Pick<RecordedOriginal, 'linkPool' | 'inheritedPool' | 'hasOrphans'> {
   readonly isProvisional: boolean;
 }
 
@@ -22,7 +23,8 @@ export interface TrustContext extends TrustInput {
 export function continuesTrusted(original: Identity, relatives: readonly Peer[], at: number): boolean {
   const trusted = relatives.filter(givesPoolTrust);
   const isSuperseded = ({ pool, until }: Peer) =>
-    !isWaitingSince(until, at) && trusted.some((other) => other.pool !== pool && other.until > until);
+    !isWaitingSince(until, at) &&
+    trusted.some((other) => (other.pool ?? other.inheritedPool) !== pool && other.until > until);
   return trusted.some((peer) => isInSamePool(original, peer) && !isSuperseded(peer));
 }
 

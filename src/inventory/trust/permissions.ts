@@ -3,7 +3,7 @@ import { getAccountUser } from '../../domain/account.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { readGuestAccess } from '../../proxmox/guest-access.ts';
+import { readGuestAccess, type GuestAccess } from '../../proxmox/guest-access.ts';
 import type { Permissions } from './rules.ts';
 import type { Obstacle } from './verdict.ts';
 
@@ -15,6 +15,7 @@ interface PermissionContext {
 
 interface PermissionReading {
   readonly permissions: Permissions;
+  readonly access?: GuestAccess;
   /** Set if the permissions are unknown for every guest. */
   readonly failure?: Obstacle;
 }
@@ -50,5 +51,5 @@ async function readPermissions({
     const accounts = listOthers(guest, holder);
     return accounts.length === 0 && guest.pool === undefined && hidesTenants ? 'pool-hidden' : accounts;
   };
-  return { permissions };
+  return { permissions, access };
 }

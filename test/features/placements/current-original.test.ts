@@ -36,12 +36,40 @@ const deleted = { ...later, holdsName: true, missing: 'WAITING' } as const;
 const tenant = { pool: 'tenant' };
 const linked = { ...tenant, clusterId: 'main', node: null };
 
+const rebuild = { vmid: 101, node: 'pve2', isPrompt: true, nodes: ['pve1', 'pve2'] };
+const lateRebuild = { ...rebuild, isPrompt: false };
+const rolledBack = { ...deleted, holdsName: false };
+
 const first: Standing[] = ['CURRENT', 'DISPLACED'];
 const second: Standing[] = ['DISPLACED', 'CURRENT'];
 const both: Standing[] = ['CURRENT', 'CURRENT'];
 const neither: Standing[] = ['CONTESTED', 'CONTESTED'];
 
 test.each<[string, Partial<Namesake>[], Standing[]]>([
+  ['a displaced original waits for a rebuild', [yielded, { ...deleted, rebuild: lateRebuild }], second],
+  ['a prompt rebuild takes the name back', [named, { ...rolledBack, rebuild }], second],
+  ['a later one does not undo a rollback', [named, { ...rolledBack, rebuild: lateRebuild }], first],
+  [
+    'nobody waits for the rebuild of an excluded build',
+    [named, { ...rolledBack, rebuild, isSelected: false }],
+    first,
+  ],
+  [
+    'or for that of a displaced one',
+    [
+      { missing: 'WAITING', rebuild },
+      { ...named, ...later },
+    ],
+    second,
+  ],
+  [
+    "a build that has inherited a pool displaces that pool's",
+    [
+      { ...named, ...tenant },
+      { ...beside, inheritedPool: 'tenant' },
+    ],
+    second,
+  ],
   ['a build beside the old one displaces it', [named, beside], second],
   ['so does a build on another node a day later', [named, later], second],
   ['and one that the very next scan finds', [named, soon], second],

@@ -30,6 +30,17 @@ test('a displaced original with the name of the replicas is a warning until it i
   expect(await site.listWarnings()).toEqual([]);
 });
 
+test('that warning lasts while the current original is rebuilt', async () => {
+  const site = await open({ policy });
+  await site.make(301, 'new');
+  await site.settle();
+  await site.delete(301);
+  await site.make(301, 'installing', { template: false });
+  await site.settle();
+  expect(await site.listWarnings()).toEqual(['SAME_NAME_OLDER']);
+  expect(await site.lookUp()).not.toContain('old');
+});
+
 test('the note about an older original has the size of its replicas, and removes them for good', async () => {
   const site = await open();
   await site.make(301, 'new');

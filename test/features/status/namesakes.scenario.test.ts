@@ -107,7 +107,9 @@ describe.each([500, 501])('after original 500 is lost, and %i takes its name', (
     expect(await lab.resolve('web', 'pve1')).toBe(500);
     for (const node of ['pve1', 'pve2', 'pve3'])
       expect(lab.readImage(await lab.resolve('web', node))).toBe(good);
-    expect(await lab.listWarnings()).toEqual([]);
+    // Under another VMID, the backup still has the name that the replicas have.
+    const warnings = (await lab.listWarnings()).map(({ code }) => code);
+    expect(warnings).toEqual(vmid === 500 ? [] : ['SAME_NAME_OLDER']);
   });
 
   test('a link follows the recovered original', async () => {

@@ -8,6 +8,7 @@ import {
   isCurrentImageHeldUp,
   type ClusterEvaluation,
   type EvaluatedOriginal,
+  type RecordedNamesake,
 } from '../../placements/index.ts';
 import type { ServableTemplate } from './types.ts';
 
@@ -65,17 +66,17 @@ export function listSkippedIds(
         standing === 'CURRENT' ? placements.filter((item) => item.node === node) : [],
       );
       const displaced = namesakes.filter(({ standing }) => standing === 'DISPLACED');
-      const hasWaitEnded =
+      const hasWaitEnded = (item: RecordedNamesake) =>
         !node ||
         current.some(({ isUsable }) => isUsable) ||
         isCurrentImageHeldUp(meant, current) ||
-        hasHadCurrentImage(meant, node);
+        hasHadCurrentImage(meant, item, node);
       // While the replicas of a deleted local original hold its name, lookups must not fall back to a link copy.
       const isKept = ({ clusterId }: { clusterId?: string }) =>
         clusterId !== undefined && meant?.missing && meant.holdsName && meant.clusterId === undefined;
       const others = [
         ...namesakes.filter(({ standing }) => standing === 'OTHER_POOL'),
-        ...displaced.filter((item) => hasWaitEnded || isKept(item)),
+        ...displaced.filter((item) => hasWaitEnded(item) || isKept(item)),
       ].flatMap(({ row, replicas }) => [row, ...replicas]);
       // A contested original is used only on its own node, even if it is on shared storage.
       const contested = rows.filter((row) => row.standing === 'CONTESTED' && node && row.node !== node);

@@ -19,7 +19,7 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { isUnchangedCopy } from '../../../inventory/images.ts';
 import type { KeptImage } from '../../../inventory/kept-images.ts';
 import { readLostProfile } from '../../../inventory/lineage/adoption.ts';
-import { readProfile } from '../../../inventory/lineage/profile.ts';
+import { getHomePool, readProfile } from '../../../inventory/lineage/profile.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import { toRowKind, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
@@ -296,8 +296,8 @@ function isRebuild(row: TemplateRow, { original, copy }: Pick<KeptImage, 'origin
   if (getTemplateRole(row) !== 'original') return false;
   // Deleting a guest also destroys its detached disks (`destroy_vm` in qemu-server).
   if (row.integrity === 'DISK_MISSING' && row.dataDisks === 0 && row.integrityCode !== 'EMPTY') return false;
-  const isNamesake =
-    row.name === original.name && row.kind === copy.kind && (row.pool ?? original.pool) === original.pool;
+  const isInPool = row.pool === null || row.pool === getHomePool(original);
+  const isNamesake = row.name === original.name && row.kind === copy.kind && isInPool;
   const isLater = original.isEstimate === true || readProfile(row).discoveredAt >= original.discoveredAt;
   return isNamesake && isLater;
 }

@@ -5,7 +5,7 @@ import { createSpaceLedger, createStorageMap, type CopySource } from '../../../g
 import { formatTemplate } from '../../../inventory/assigned-name.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { KeptImage } from '../../../inventory/kept-images.ts';
-import type { TemplateProfile } from '../../../inventory/lineage/profile.ts';
+import { getHomePool, type TemplateProfile } from '../../../inventory/lineage/profile.ts';
 import type { ClusterObservation, TemplateDetails } from '../../../inventory/observation.ts';
 import { omittedScriptNote } from '../../../inventory/settings.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
@@ -103,10 +103,11 @@ export function listRecoveryWarnings(
       `The original was on ${sourceNode}. A build script that deletes it must now do so on ${node}`,
     );
   const rivals = others
-    .filter((other) => other.name === name && other.vmid !== vmid && other.pool !== pool && !other.isEstimate)
-    .map(
-      (other) =>
-        `It does not replace ${formatTemplate(other)}, which is not in the same pool. If it should, choose ${other.pool ? `pool ${other.pool}` : 'no pool'}`,
-    );
+    .filter((other) => other.name === name && other.vmid !== vmid && !other.isEstimate)
+    .filter((other) => getHomePool(other) !== (pool ?? original.inheritedPool))
+    .map((other) => {
+      const home = getHomePool(other);
+      return `It does not replace ${formatTemplate(other)}, which is not in the same pool. If it should, choose ${home ? `pool ${home}` : 'no pool'}`;
+    });
   return [...warnings, ...rivals, unrecoveredSettings];
 }

@@ -1,0 +1,90 @@
+/**
+ * Finds the regular guest that will probably become the rebuild of a deleted original, so that no older original takes
+ * the name meanwhile (see `placements/current-original.ts`). Everything here is pure.
+ */
+import { z } from 'zod';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { isIncompleteName } from '../lineage/incomplete-name.ts';
+
+/** A script that deletes the original has created the next guest by then. Someone who rolls back has not. */
+const promptMs = 2 * 60_000;
+
+export const rebuildGuestSchema = z.object({
+  vmid: z.int(),
+  node: z.string(),
+  name: z.string().optional(),
+  /** Whether a scan found it together with the deletion, or just after it. */
+  isPrompt: z.boolean(),
+});
+
+const rebuildGuestsSchema = z.object({
+  /** The VMIDs of the guests that had the name while the original existed, or that someone has called unrelated. */
+  unrelated: z.array(z.int()),
+  awaited: rebuildGuestSchema.optional(),
+});
+
+export type RebuildGuest = z.output<typeof rebuildGuestSchema>;
+
+export type RebuildGuests = z.output<typeof rebuildGuestsSchema>;
+
+export function parseRebuildGuests(json: string | null | undefined): RebuildGuests {
+  return json ? rebuildGuestsSchema.parse(JSON.parse(json)) : { unrelated: [] };
+}
+
+export function formatRebuildGuests(guests: RebuildGuests): string | null {
+  return guests.awaited || guests.unrelated.length > 0 ? JSON.stringify(guests) : null;
+}
+
+/** A guest with the name `own-<vmid>` is no rebuild. Renaming is the only way to say so that needs no deletion. */
+export const unrelatedPrefix = 'own';
+
+interface Guest extends GuestAddress {
+  readonly name?: string;
+  readonly template?: boolean;
+}
+
+type Original = Pick<Guest, 'vmid' | 'kind'> & { readonly name: string; readonly recorded: RebuildGuests };
+
+/** Lists the regular guests that have an original's VMID or name. Proxmox lists no names for a node that is off. */
+function listMatches<Item extends Guest>(
+  { vmid, kind, name, recorded }: Original,
+  guests: readonly Item[],
+): Item[] {
+  const wasMatch = (guest: Guest) =>
+    guest.vmid === recorded.awaited?.vmid || recorded.unrelated.includes(guest.vmid);
+  return guests
+    .filter(
+      (guest) => guest.vmid === vmid || (guest.name === undefined ? wasMatch(guest) : guest.name === name),
+    )
+    .filter((guest) => guest.kind === kind && guest.template !== true && !isIncompleteName(guest.name));
+}
+
+/** Returns the record of an original that exists. */
+export function noteBystanders(original: Original, guests: readonly Guest[]): RebuildGuests {
+  const vmids = listMatches(original, guests).map(({ vmid }) => vmid);
+  return { unrelated: vmids.filter((vmid) => vmid !== original.vmid) };
+}
+
+/** Divides the guests that match a deleted original. A candidate is awaited if it would be trusted. */
+export function listCandidates<Item extends Guest>(
+  original: Original,
+  guests: readonly Item[],
+): { unrelated: number[]; candidates: Item[] } {
+  const { unrelated = [], candidates = [] } = Object.groupBy(
+    listMatches(original, guests),
+    ({ vmid, name }) =>
+      original.recorded.unrelated.includes(vmid) || name === `${unrelatedPrefix}-${vmid}`
+        ? 'unrelated'
+        : 'candidates',
+  );
+  return { unrelated: unrelated.map(({ vmid }) => vmid), candidates };
+}
+
+/** @param missingMs - The time since a scan first missed the original. */
+export function toRebuildGuest(
+  { vmid, node, name }: Guest,
+  { awaited }: RebuildGuests,
+  missingMs: number,
+): RebuildGuest {
+  return { vmid, node, name, isPrompt: awaited?.isPrompt ?? missingMs <= promptMs };
+}
