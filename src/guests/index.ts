@@ -78,6 +78,7 @@ export { startPhase } from './phases/start.ts';
 export {
   findPrivilegeBlocker,
   findVersionBlocker,
+  getFileAvailability,
   lacksGuestPrivilege,
   type NodeRequest,
   type TargetCluster,

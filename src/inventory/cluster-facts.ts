@@ -113,7 +113,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
       readBridgeFacts(request, queries.bridges, needed),
-      collect(queries.files, (key) => ignoreProxmoxError(listFiles(client, key, signal))),
+      readSnippetFiles(request, queries.files),
       ignoreProxmoxError(findMissingStorages(request, queries.storages)),
       readMappings(request, queries),
       collect(queries.paths, (path) => ignoreProxmoxError(readPrivileges(client, [path], signal))),
@@ -212,6 +212,14 @@ async function canListBridge(client: ProxmoxClient, bridge: string, signal?: Abo
   const paths = unique([toNetworkPath(bridge), '/sdn/zones', ...zones.map((zone) => `${zone}/${bridge}`)]);
   const granted = await Promise.all(paths.map((path) => readPrivileges(client, [path], signal)));
   return granted.every((held) => requiredTo.listBridges.some((privilege) => held.has(privilege)));
+}
+
+/** Lists the snippets of storages, each given as `node/storage`. Omits those that cannot be listed. */
+export function readSnippetFiles(
+  { client, signal }: Pick<FactsRequest, 'client' | 'signal'>,
+  keys: readonly string[],
+): Promise<ClusterFacts['files']> {
+  return collect(keys, (key) => ignoreProxmoxError(listFiles(client, key, signal)));
 }
 
 /**

@@ -50,7 +50,12 @@ interface Diagnosis {
 }
 
 const levels = { OK: 'ok', INFO: 'ok', WARNING: 'warn', ERROR: 'fail' } as const;
-const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;
+const marks = {
+  OK: styled('green', '✓'),
+  INFO: styled('yellow', '–'),
+  WARNING: styled('yellow', '!'),
+  ERROR: styled('red', '✗'),
+} as const;
 
 export function registerDoctor(command: Command, context: CliContext): void {
   command
@@ -172,7 +177,7 @@ export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliCon
   const rows = checks.map((check) => {
     const { severity, subject, message } = check;
     const number = remedies.findIndex((remedy) => remedy.checks.includes(check)) + 1;
-    return [marks[levels[severity]], subject, number > 0 ? `${message} See remedy ${number}.` : message];
+    return [marks[severity], subject, number > 0 ? `${message} See remedy ${number}.` : message];
   });
   writeBlocks(context, [
     [styled('bold', clusterId)],

@@ -208,7 +208,8 @@ function describeProblem(
   { verbose, offersAcknowledgement }: ProblemFormat = {},
 ): Block[] {
   const { key, severity, summary, message, remedies, warnsAt, acknowledged } = problem;
-  const needsDecision = severity !== 'INFO' || Boolean(warnsAt);
+  // Only a person can tell that a snippet has been copied.
+  const needsDecision = severity !== 'INFO' || Boolean(warnsAt) || problem.code === 'SNIPPET_NOT_CHECKED';
   const details = `Details: ${message}`;
   // This message has a line per host. In any other, a line break would come from outside text.
   const lines = problem.code === 'TLS_UNTRUSTED' ? details.split('\n') : [details];

@@ -8,6 +8,7 @@ import { listBridges } from '../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { ServedTemplate } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
+import { formatList } from './lists.ts';
 import type { ScanFinding } from './scan-findings.ts';
 
 const pendingAdvice = 'Apply the network configuration there (System > Network > Apply Configuration)';
@@ -116,9 +117,4 @@ export function findMissingBridges(
       vmids: sources.map(({ vmid }) => vmid),
     };
   });
-}
-
-function formatList(names: readonly string[], max: number): string {
-  const more = names.length - max;
-  return new Intl.ListFormat('en-GB').format(more > 0 ? [...names.slice(0, max), `${more} more`] : names);
 }

@@ -12,6 +12,7 @@ export { buildAccountCommands, buildGrant } from './checks/grants.ts';
 export { readGrant } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { checkSideEffects } from './checks/side-effects.ts';
+export { checkSnippets } from './checks/snippets.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
 export { createExpiryMonitor } from './expiry.ts';

@@ -11,10 +11,11 @@ import { findMissingPasswordPrivileges, listComparedVmids, listUnreadPasswords }
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
+import { createSnippetCheck } from './snippet-monitor.ts';
 
 /**
- * Creates a scan listener that stores the findings about low storages, missing privileges and bridges, and who can use
- * replicas. Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan
+ * Creates a scan listener that stores the findings about low storages, missing privileges, bridges and snippets, and who
+ * can use replicas. Privileges cost one request every ten minutes, or one per scan while any are missing, so that the next scan
  * notices a grant.
  */
 export function createReadinessMonitor(
@@ -27,6 +28,7 @@ export function createReadinessMonitor(
   const checkedAt = new Map<string, number>();
   const checkAccess = createAccessCheck(sources);
   const checkBridges = createBridgeCheck();
+  const checkSnippets = createSnippetCheck();
   return async (scan) => {
     const { store, client, observation } = scan;
     const { clusterId: id, at, nodes, templates } = observation;
@@ -49,8 +51,16 @@ export function createReadinessMonitor(
         missing;
     }
     const access = (await checkAccess(scan, policy)) ?? earlier.filter(({ subject }) => subject === 'access');
-    const bridges = await checkBridges(scan, await sources.readServed(id), earlier);
-    const findings = [...findLowStorages(observation, policy, earlier), ...missing, ...access, ...bridges];
+    const served = await sources.readServed(id);
+    const bridges = await checkBridges(scan, served, earlier);
+    const snippets = await checkSnippets(scan, served, earlier);
+    const findings = [
+      ...findLowStorages(observation, policy, earlier),
+      ...missing,
+      ...access,
+      ...bridges,
+      ...snippets,
+    ];
     if (!isDeepStrictEqual(findings, earlier))
       await store.transaction(({ cluster }) =>
         cluster.update({ where: { id }, data: { scanFindings: JSON.stringify(findings) } }),

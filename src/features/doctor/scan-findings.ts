@@ -14,7 +14,7 @@ const findingSchema = z.object({
   vmids: z.array(z.int()).optional(),
   title: z.string(),
   summary: z.string().optional(),
-  /** Replaces the usual remedy for a missing bridge. */
+  /** The remedy for a snippet. Replaces the usual one for a missing bridge. */
   advice: z.string().optional(),
   severity: z.enum(['ERROR', 'WARNING', 'INFO']).optional(),
   nodes: z.array(z.string()).optional(),

@@ -1,4 +1,4 @@
-/** The low storages, missing privileges and bridges, and differences in access that scans have found (see `doctor/monitor.ts`). */
+/** The low storages, missing privileges, bridges and snippets, and differences in access that scans have found (see `doctor/monitor.ts`). */
 import { createProblem, type Problem } from '../../domain/problem.ts';
 import { createRemedy, shellStep } from '../../domain/remedy.ts';
 import { formatBytes } from '../../guests/index.ts';
@@ -39,11 +39,11 @@ function explainFinding(finding: ScanFinding, clusterId: string): Pick<Problem, 
       ],
     };
   }
-  if (code === 'BRIDGE_MISSING') {
+  if (code === 'BRIDGE_MISSING' || finding.advice) {
     const advice =
       finding.advice ??
       'Create the bridge or SDN network there and apply the configuration, or connect the template to another one';
-    return { summary: finding.summary ?? finding.message, remedies: [createRemedy(advice)] };
+    return { summary: finding.summary ?? finding.message, remedies: [createRemedy(advice, ...steps)] };
   }
   if (code === 'PRIVILEGE_MISSING') {
     const example = cause?.type === 'privileges' ? cause.missing[0]?.privilege : undefined;

@@ -91,7 +91,7 @@ export const facts = {
     onFailure: 'The last result stays',
   },
   bridges: {
-    shows: 'A bridge is removed',
+    shows: 'A bridge or a snippet is removed',
     maxAge: hour,
     expiredBy: [],
     onFailure: 'The last result stays',

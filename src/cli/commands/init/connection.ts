@@ -310,7 +310,7 @@ async function runChecks(
   // These findings depend on choices that come later. The plan review reports them.
   const relevant = [...all, ...hosts].filter(
     ({ subject, severity }) =>
-      !['trust', 'vmids', 'backups', 'access'].includes(subject) &&
+      !['trust', 'vmids', 'backups', 'access', 'snippets'].includes(subject) &&
       (subject !== 'templates' || severity === 'ERROR'),
   );
   // A node that cannot receive templates does not keep the others from being set up.

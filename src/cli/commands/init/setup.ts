@@ -9,6 +9,7 @@ import { clusterSecretVariables } from '../../../config/secret-sources.ts';
 import { reloadHint } from '../../../domain/reload.ts';
 import {
   checkSideEffects,
+  checkSnippets,
   planInitialRun,
   scanForDoctor,
   withDiagnosticClient,
@@ -25,6 +26,7 @@ import { quoteShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
+import { createNote, describeCommands, styled } from '../../output/text.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
 import { readStoredPolicies } from '../doctor.ts';
@@ -260,6 +262,8 @@ async function reviewPolicy(
     ...sideEffects.flatMap(({ severity, message }) => (severity === 'OK' ? [] : message)),
     ...listPlanWarnings(plan, observation, entry),
   ]);
+  for (const { message, commands } of checkSnippets(plan))
+    writeBlocks(context, [createNote(styled('yellow', '–'), message), ...describeCommands(commands)]);
   const decision =
     plan.steps.length === 0 && !plan.blocker
       ? 'accept'

@@ -17,6 +17,7 @@ import {
 } from '../../replication/index.ts';
 import { accessTitles, nameBlockedTemplates, reportOn, type CheckResult } from '../results.ts';
 import { checkSideEffects } from './side-effects.ts';
+import { checkSnippets } from './snippets.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ProblemCode> = new Set<ProblemCode>([
   'NODE_OFFLINE',
@@ -73,6 +74,7 @@ export async function diagnosePlan(
   return [
     ...policyChecks,
     ...checkPlacements(plan.placements),
+    ...checkSnippets(plan),
     ...(await checkSideEffects(client, plan, input.policy)),
   ];
 }

@@ -16,6 +16,7 @@ const reportedElsewhere: ReadonlySet<ProblemCode> = new Set([
   'DISK_MISSING',
   'LINK_NAME_DIFFERS',
   'SETTINGS_DRIFTED',
+  'SNIPPET_MISSING',
   'POOL_UNSAFE',
 ]);
 
