@@ -19,6 +19,7 @@ import {
   type ImageFacts,
 } from '../../inventory/images.ts';
 import { findLostSourceName, readLostName, readLostProfile } from '../../inventory/lineage/adoption.ts';
+import { getHomePool } from '../../inventory/lineage/profile.ts';
 import { readUnrelatedReplicas, type ScanSubject } from '../../inventory/scan/subject.ts';
 import { fromRowKind, toRowKind } from '../../inventory/template-rows.ts';
 import {
@@ -392,7 +393,10 @@ async function assertStorageKnown({ store }: ReplicationRuntime, clusterId: stri
 /** Lists the replicas of the deleted originals that had a name. Refuses if their pools or guest types differ. */
 function listOrphans(name: string, replicas: readonly Template[]): Template[] {
   const orphans = replicas.filter((row) => row.state === 'ORPHANED' && readLostProfile(row).name === name);
-  const groups = Map.groupBy(orphans, (row) => `${row.kind}, pool ${readLostProfile(row).pool ?? '(none)'}`);
+  const groups = Map.groupBy(
+    orphans,
+    (row) => `${row.kind}, pool ${getHomePool(readLostProfile(row)) ?? '(none)'}`,
+  );
   if (groups.size <= 1) return orphans;
   const choices = [...groups].map(([label, rows]) => `${rows.map(({ vmid }) => vmid).join(' ')} (${label})`);
   const message = `Unrelated originals were named "${name}". Give the VMIDs of their replicas instead: ${choices.join(' or ')}.`;
