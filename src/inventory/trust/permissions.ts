@@ -1,9 +1,8 @@
 /** Reads from Proxmox which limited accounts can change a guest. */
 import { getAccountUser } from '../../domain/account.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
-import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { readGuestAccess, type GuestAccess } from '../../proxmox/guest-access.ts';
+import type { GuestAccess } from '../../proxmox/guest-access.ts';
+import { readAccess } from '../scan/access.ts';
 import type { Permissions } from './rules.ts';
 import type { Obstacle } from './verdict.ts';
 
@@ -33,8 +32,9 @@ async function readPermissions({
   trustSources,
   signal,
 }: PermissionContext): Promise<PermissionReading> {
-  const held = await ignoreProxmoxError(getPermissions(client, { signal }));
-  const access = await readGuestAccess(client, held, signal);
+  const reading = await readAccess({ client, signal });
+  if (!reading) return { permissions: () => 'unavailable', failure: 'unavailable' };
+  const { guests: access, permissions: held } = reading;
   if (typeof access === 'string') return { permissions: () => access, failure: access };
   const { account = 'root@pam' } = client;
   // The user of one of our tokens counts as us, but that user's other separated tokens do not.
@@ -44,9 +44,7 @@ async function readPermissions({
   const listOthers: typeof access.listLimitedAccounts = (guest, holder) =>
     access.listLimitedAccounts(guest, holder).filter(({ id }) => !own.has(id));
   // Proxmox lists the members of a hidden pool as being in no pool.
-  const hidesTenants = access
-    .listHiddenPools(account, held ?? {})
-    .some((pool) => listOthers({ pool }).length > 0);
+  const hidesTenants = access.listHiddenPools(account, held).some((pool) => listOthers({ pool }).length > 0);
   const permissions: Permissions = (guest, holder) => {
     const accounts = listOthers(guest, holder);
     return accounts.length === 0 && guest.pool === undefined && hidesTenants ? 'pool-hidden' : accounts;
