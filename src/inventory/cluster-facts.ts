@@ -15,7 +15,7 @@ import {
 } from '../proxmox/endpoints/storages.ts';
 import { getVmidRule } from '../proxmox/endpoints/vmids.ts';
 import { ignoreProxmoxError } from '../proxmox/errors.ts';
-import { readGuestAccess, type AccessReading } from '../proxmox/guest-access.ts';
+import type { AccessReading } from '../proxmox/guest-access.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import { requiredTo, toNetworkPath } from '../proxmox/privileges.ts';
@@ -162,15 +162,6 @@ async function readVersions({
 /** Returns whether a node does not list a bridge or SDN network that the account could see. */
 export function lacksBridge({ bridges, hiddenBridges }: BridgeFacts, node: string, bridge: string): boolean {
   return bridges.get(node)?.has(bridge) === false && !hiddenBridges.has(bridge);
-}
-
-/** Adds the `access` field (who may use which guest). Every plan that puts a copy into a pool needs it. */
-export async function addGuestAccess(
-  client: ProxmoxClient,
-  facts: ClusterFacts,
-  signal?: AbortSignal,
-): Promise<ClusterFacts> {
-  return { ...facts, access: await readGuestAccess(client, facts.permissions, signal) };
 }
 
 async function collect(

@@ -9,7 +9,6 @@ import {
   updateLeftoverReports,
 } from '../../guests/index.ts';
 import {
-  addGuestAccess,
   listClonePrivileges,
   readClusterFacts,
   type ClusterFacts,
@@ -188,11 +187,12 @@ async function readFacts(
     { clusterId, storages }: ClusterObservation,
     scope: Pick<FactsRequest, 'nodes' | 'sourceNodes' | 'mapBridge'>,
   ) => readClusterFacts({ client: getClient(context, clusterId), guests, storages, signal, ...scope });
-  const client = getClient(context, observation.clusterId);
   const source = await read(observation, { nodes: [], sourceNodes: listOnlineNodes(observation) });
   const needsPool = lacksGuestPrivilege(source, requiredTo.createGuests, {});
   return {
-    source: needsPool ? await addGuestAccess(client, source, signal) : source,
+    source: needsPool
+      ? await getReader(context, observation.clusterId).addGuestAccess(source, signal)
+      : source,
     target: await read(target, {
       nodes: listOnlineNodes(target),
       mapBridge: (name) => mapName(link.bridge, name),

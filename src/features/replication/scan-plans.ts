@@ -1,5 +1,5 @@
 /** What a plan needs to know from Proxmox and from the removal gate. `run.ts` calls these functions in order. */
-import { addGuestAccess, readClusterFacts } from '../../inventory/cluster-facts.ts';
+import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { EngineCluster } from '../../jobs/index.ts';
 import { coversCluster } from '../placements/index.ts';
@@ -111,13 +111,11 @@ export async function addCopyFacts({ cluster, signal }: ScanOptions, input: Plan
     storages: observation.storages,
     signal,
   });
-  const { access } = await addGuestAccess(client, facts, signal);
   const sized = await reader.addSizes(observation, { vmids: [...vmids], signal });
   return {
     ...input,
     observation: await reader.addGuestCounts(sized, signal),
-    // A plan that knew less than the scan would replace an exposed replica with another, again and again.
-    facts: { ...facts, access: access === 'unavailable' ? (observation.access?.guests ?? access) : access },
+    facts: await reader.addGuestAccess(facts, signal),
   };
 }
 

@@ -1,31 +1,47 @@
 /** Adds to a scan who may use which guest. Reading that costs up to four requests. */
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
+import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { readGuestAccess } from '../../proxmox/guest-access.ts';
 import type { ClusterObservation, ObservedAccess } from '../observation.ts';
 import type { ObserveOptions } from './scanner.ts';
 
-/** Reads the permissions of a cluster that has replicas. After a failure, the last reading stays. */
+/** Reads the permissions of a cluster that has replicas. */
 export async function addAccess(
   observation: ClusterObservation,
   options: Pick<ObserveOptions, 'client' | 'cache' | 'known' | 'signal'>,
 ): Promise<ClusterObservation> {
-  const { cache, known } = options;
+  const { known } = options;
   const { templates } = observation;
   const hasReplicas =
     known.some(({ isReplica }) => isReplica) ||
     templates.some(({ details }) => details?.marker?.kind === 'replica');
   if (!hasReplicas) return observation;
-  cache.access = (await readAccess(options)) ?? cache.access;
-  return { ...observation, access: cache.access };
+  return { ...observation, access: await renewAccess(options) };
 }
 
-/** Asks Proxmox now. Returns undefined if a request fails, unless it is the ACL that the account may not read. */
-export async function readAccess({
-  client,
-  signal,
-}: Pick<ObserveOptions, 'client' | 'signal'>): Promise<ObservedAccess | undefined> {
-  const permissions = await ignoreProxmoxError(getPermissions(client, { signal }));
+/**
+ * Works like `readAccess`, but returns the last reading after a failure. A plan that knew less than the scan would
+ * replace an exposed replica with another, again and again.
+ */
+export async function renewAccess(
+  options: Pick<ObserveOptions, 'client' | 'cache' | 'signal'>,
+  held?: Permissions,
+): Promise<ObservedAccess | undefined> {
+  const { cache } = options;
+  cache.access = (await readAccess(options, held)) ?? cache.access;
+  return cache.access;
+}
+
+/**
+ * Asks Proxmox now. Returns undefined if a request fails, unless it is the ACL that the account may not read.
+ *
+ * @param held - The account's own permissions, if they have just been read.
+ */
+export async function readAccess(
+  { client, signal }: Pick<ObserveOptions, 'client' | 'signal'>,
+  held?: Permissions,
+): Promise<ObservedAccess | undefined> {
+  const permissions = held ?? (await ignoreProxmoxError(getPermissions(client, { signal })));
   const guests = await readGuestAccess(client, permissions, signal);
   if (!permissions || guests === 'unavailable') return undefined;
   const hidesPools =

@@ -1,7 +1,8 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
+import type { ClusterFacts } from '../cluster-facts.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { countGuests, readSizes } from '../storage-sizes.ts';
-import { addAccess } from './access.ts';
+import { addAccess, renewAccess } from './access.ts';
 import { createTemplateCache, noteEvent, type EventScope } from './cache.ts';
 import { confirmObservation, type ConfirmOptions } from './confirmation.ts';
 import type { ClusterEvent } from './freshness.ts';
@@ -99,6 +100,12 @@ export class ClusterReader {
   /** See `haveVolumesChanged`. */
   haveVolumesChanged(observation: ClusterObservation, signal?: AbortSignal): Promise<boolean> {
     return haveVolumesChanged(observation, { client: this.#client, cache: this.#cache, signal });
+  }
+
+  /** Adds who may use which guest. Every plan that puts a copy into a pool needs it. */
+  async addGuestAccess(facts: ClusterFacts, signal?: AbortSignal): Promise<ClusterFacts> {
+    const access = await renewAccess({ client: this.#client, cache: this.#cache, signal }, facts.permissions);
+    return { ...facts, access: access?.guests ?? 'unavailable' };
   }
 
   /** See `readSizes`. */

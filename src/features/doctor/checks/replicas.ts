@@ -2,7 +2,7 @@ import { defaultVmidRange } from '../../../domain/defaults.ts';
 import type { ProblemCode } from '../../../domain/problem-codes.ts';
 import { findExcludedRange, listCopyRanges, type VmidRule } from '../../../domain/vmid-rule.ts';
 import { countFreeVmids, formatVmidRange, type VmidRange } from '../../../domain/vmid.ts';
-import { addGuestAccess, readClusterFacts } from '../../../inventory/cluster-facts.ts';
+import { readClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { ClusterReader } from '../../../inventory/scan/reader.ts';
 import { countGuests, readSizes } from '../../../inventory/storage-sizes.ts';
@@ -55,7 +55,7 @@ export async function planInitialRun(
   const sized = await countGuests(client, await readSizes(client, observation, { vmids }));
   const input = {
     ...evaluateFirstScan({ observation: { ...sized, templates: named }, policy }),
-    facts: await addGuestAccess(client, facts),
+    facts: await new ClusterReader(client).addGuestAccess(facts),
     pendingRemovals: [],
     running: [],
   };
