@@ -19,6 +19,7 @@ import {
   buildTerraformLookup,
 } from '../src/dashboard/pages/templates/recipes.ts';
 import { createSchema } from '../src/graphql/schema/index.ts';
+import { facts } from '../src/inventory/scan/freshness.ts';
 import { systemClock } from '../src/lib/clock.ts';
 import { buildClustersFileSchema } from './clusters-schema.ts';
 
@@ -102,6 +103,7 @@ export async function renderReferencePages(): Promise<{ file: string; text: stri
     configuration: renderConfiguration(),
     cli: await renderCli(),
     'error-codes': renderUserErrors(),
+    replication: renderFreshness(),
   };
   return Promise.all([
     renderClustersSchema(),
@@ -151,6 +153,18 @@ function renderConfiguration(): string[] {
     '## Environment variables',
     table(['Variable', 'Default', 'Description'], variables),
   ];
+}
+
+function renderFreshness(): string[] {
+  const durations = new Intl.DurationFormat('en', { style: 'long' });
+  const formatAge = (ms: number) =>
+    durations.format(Temporal.Duration.from({ milliseconds: ms }).round({ largestUnit: 'hours' }));
+  const rows = Object.values(facts).map(({ shows, maxAge, onFailure }) => [
+    shows,
+    typeof maxAge === 'number' ? `Within about ${formatAge(maxAge)}` : `At the next ${maxAge}`,
+    onFailure,
+  ]);
+  return [table(['Change', 'Noticed', 'If Proxmox cannot be read'], rows)];
 }
 
 async function renderCli(): Promise<string[]> {
