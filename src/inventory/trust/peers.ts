@@ -35,18 +35,23 @@ export function hasPoolTrust(original: Identity, context: TrustContext): boolean
   );
 }
 
+/** A deleted template holds its name while it may be rebuilt, or has replicas. */
+export function isInUse({ until, hasOrphans }: Peer, at: number): boolean {
+  return hasOrphans || isWaitingSince(until, at);
+}
+
 function givesPoolTrust({ isProvisional, isMoved }: Peer): boolean {
   return !isProvisional && !isMoved;
 }
 
 /**
  * Lists where the templates are whose place an original would take: the trusted one that has its name, and the newest
- * version of its family. A deleted template holds its place while it may be rebuilt, or has replicas.
+ * version of its family.
  */
 export function listHolders(original: ScannedOriginal, context: TrustContext): GuestLocation[] {
   const { at, yielding, newest, findFamily } = context;
   const candidates = listRelatives(original, context).filter(
-    ({ isProvisional, until, hasOrphans }) => !isProvisional && (hasOrphans || isWaitingSince(until, at)),
+    (peer) => !peer.isProvisional && isInUse(peer, at),
   );
   const choose = (peers: readonly Peer[], isCurrent: (peer: Peer) => boolean | undefined) => {
     const last = Math.max(...peers.map(({ until }) => until));
@@ -116,7 +121,16 @@ export function listPeers({ at, originals, records }: TrustInput): Peer[] {
   const proven = originals
     .filter((original) => !original.isUnverified && !isRecorded(original))
     .filter((original) => original.isOwn || hasServedBefore(original))
-    .map(({ vmid, name, kind, tags, pool }) => ({ vmid, name, kind, tags, pool, until: at }));
+    // Replicas do not show in which pool their original was judged, so it vouches for no namesake that is found with it.
+    .map(({ vmid, name, kind, tags, pool, isOwn }) => ({
+      vmid,
+      name,
+      kind,
+      tags,
+      pool,
+      isMoved: !isOwn,
+      until: at,
+    }));
   return [...recorded, ...proven.map((peer) => ({ ...peer, isProvisional: false }))];
 }
 
@@ -138,5 +152,7 @@ export function listPredecessors(
   const isContinued = isLikeRecord(original) && state !== 'PROVISIONAL' && isInService({ state });
   if (!wasTrusted || isContinued) return verdict.predecessors;
   const others = (verdict.predecessors ?? []).filter((other) => !isLikeRecord(other));
-  return [{ name, kind, tags, pool, isMoved: verdict.isMoved, until }, ...others].slice(0, maxPredecessors);
+  // Of the pools that a template only passed through, the last one is enough.
+  const kept = verdict.isMoved ? others.filter((other) => !other.isMoved || other.name !== name) : others;
+  return [{ name, kind, tags, pool, isMoved: verdict.isMoved, until }, ...kept].slice(0, maxPredecessors);
 }

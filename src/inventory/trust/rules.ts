@@ -24,6 +24,7 @@ import {
   hasPoolTrust,
   hasServedBefore,
   isInSamePool,
+  isInUse,
   isRenamed,
   listGainedRelatives,
   listHolders,
@@ -123,7 +124,7 @@ function reviewRename(
   if (continuesTrusted(original, gained, context.at))
     return isInService(verdict) ? verdict : { state: 'INHERITED', pool: original.pool };
   const isDue = isInService(verdict)
-    ? gained.length > 0
+    ? gained.some((peer) => isInUse(peer, context.at))
     : verdict.holder !== undefined && isRenamed(original);
   if (!isDue) return verdict;
   const next =

@@ -188,9 +188,21 @@ describe('a template that has joined a managed pool', () => {
     ],
     ['a free name', { record: joined, name: 'app' }, [], 'INHERITED'],
     ['a used name', { record: joined, name: 'app' }, [trusted({ name: 'app' })], 'UNTRUSTED'],
+    [
+      'a name that was last used long ago',
+      { record: joined, name: 'app' },
+      [trusted({ name: 'app', missingSince: at })],
+      'INHERITED',
+    ],
     ['a used family', { record: joined, name: 'debian-2' }, [trusted({ name: 'debian-1' })], 'UNTRUSTED'],
   ])('with %s', (_, changes, others, state) => {
     expect(later(scan({ pool: 'tenant', ...changes }), others)?.state).toBe(state);
+  });
+
+  test('vouches for no namesake that is found with it after the loss of the database', () => {
+    const originals = [scan({ pool: 'tenant', hasReplicas: true }), scan({ vmid: 501, pool: 'tenant' })];
+    const verdicts = judgeOriginals(toInput(originals), permissions);
+    expect([...verdicts.values()].map(({ state }) => state)).toEqual(['INHERITED', 'UNTRUSTED']);
   });
 
   test('leaves the trust of its former pool, and finds it again there', () => {
