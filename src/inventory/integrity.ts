@@ -67,8 +67,8 @@ export function assessIntegrity(vmid: number, context: IntegrityContext): Integr
 function checkCopy(template: ObservedTemplate, context: IntegrityContext): IntegrityResult | undefined {
   const drift = checkDrift(template, context);
   if (!drift) return checkAccess(template, context);
-  const row = context.rows.get(template.vmid) ?? {};
-  const wasReplaced = drift.integrity === 'OUTDATED' && row.integrity === 'OUTDATED' && isMisplaced(row);
+  const row = context.rows.get(template.vmid);
+  const wasReplaced = drift.integrity === 'OUTDATED' && row?.integrity === 'OUTDATED' && isMisplaced(row);
   const access = wasReplaced ? checkAccess(template, context) : undefined;
   return access ? { ...access, integrity: 'OUTDATED' } : drift;
 }
