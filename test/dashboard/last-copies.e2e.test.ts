@@ -63,7 +63,9 @@ test('the approval of the last copies has the caution', async () => {
   await pendingRemoval.createMany({
     data: vmids.map((vmid) => ({ ...waiting, vmid, passedGate: false, needsApproval: true })),
   });
-  onTestFinished(async () => void (await pendingRemoval.deleteMany()));
+  onTestFinished(async () => {
+    await pendingRemoval.deleteMany();
+  });
   await page.goto(`${dashboard.url}/clusters/lab`);
   await press(page, 'Approve removals');
   await findDialogButton(page, 'Approve deletion').click({ trial: true });

@@ -214,11 +214,7 @@ export function evaluateCluster(unsorted: ClusterSnapshot, catalog: Catalog): Cl
     previousImages: templates.filter(({ state }) => state === 'PREVIOUS'),
     retiredOrphans: listRetiredOrphans(orphans, catalog),
     carriers: templates.filter(({ isReplica, versionId }) => isReplica && versionId !== null),
-    ...listUnneededReplicas([...replicas.values()], originals, {
-      ...names,
-      policy,
-      isReplicating: cluster.isReplicating,
-    }),
+    ...listUnneededReplicas([...replicas.values()], originals, { ...cluster, ...names }),
     aliases,
     ...names,
     names: new Map([...names.names, ...bases.flatMap((base) => nameBaseCopies(base, cluster, keepingNames))]),

@@ -104,8 +104,6 @@ export const facts = {
   },
 } as const satisfies Record<string, Fact>;
 
-export type FactName = keyof typeof facts;
-
 /** Returns whether a reading may still be used. Times are in epoch milliseconds, and the clock may have been set back. */
 export function isFresh({ maxAge }: { maxAge: number }, readAt: number, now: number): boolean {
   return Math.abs(now - readAt) < maxAge;

@@ -34,7 +34,7 @@ function describeOptions({ config }: WorldGuest, isWanted: (key: string) => bool
 }
 
 /** Returns whether only a new copy gets what the original has: its drives' options and the effect of its firewall. */
-export function needsNewCopy(copy: WorldGuest, original: WorldGuest): boolean {
+function needsNewCopy(copy: WorldGuest, original: WorldGuest): boolean {
   const describe = (guest: WorldGuest) =>
     describeOptions(guest, (key) => drive.test(key)) + JSON.stringify(guest.firewall?.rules ?? []);
   return describe(copy) !== describe(original);
