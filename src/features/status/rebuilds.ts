@@ -5,12 +5,18 @@ import { parsePoolClaim } from '../../inventory/rebuilds/pool-claim.ts';
 import { unrelatedPrefix } from '../../inventory/rebuilds/unconverted.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { quoteShell } from '../../lib/shell.ts';
-import { isAvailable, readEvaluation, type ClusterEvaluation, type SharedName } from '../placements/index.ts';
+import {
+  isAvailable,
+  readEvaluation,
+  type ClusterEvaluation,
+  type RecordedNamesake,
+  type SharedName,
+} from '../placements/index.ts';
 import { formatGuest, type ProblemSource, type Topic } from './problem.ts';
 import { createRenameStep } from './template-remedies.ts';
 
 /** Lists the older originals that wait for the rebuild of a deleted one. Its manual copies stay in use. */
-export function listHeldBack({ current, namesakes }: SharedName) {
+export function listHeldBack({ current, namesakes }: SharedName): NonNullable<RecordedNamesake['row']>[] {
   const { rebuild } = current ?? {};
   if (!rebuild) return [];
   return namesakes
