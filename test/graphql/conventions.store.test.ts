@@ -123,8 +123,10 @@ test('a query that asks Proxmox is nullable, so its failure leaves the other ans
 });
 
 test('every mutation names a class by `classId`', () => {
+  // An `Expected…Input` is no mutation's input, but a field of one.
   const inputs = types
     .filter(isInputObjectType)
+    .filter(({ name }) => !name.startsWith('Expected'))
     .filter(({ name }) => /(Class|Student).*Input$/.test(name) && name !== 'CreateClassInput');
   expect(inputs.length).toBeGreaterThan(0);
   for (const input of inputs) {
