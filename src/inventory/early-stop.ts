@@ -69,7 +69,7 @@ export function createEarlyStop(isAllowed: (clusterId: string) => boolean = () =
     const cursor = await store.changes.findEnd(last?.cursor);
     const stored = await digestStoredInputs(store, scanned);
     const inputs = `${digestObservation(scanned)} ${stored}`;
-    const readPermissions = createPermissionReader(context);
+    const readPermissions = createPermissionReader(context, scanned.access);
     const isUnchanged =
       last?.inputs === inputs &&
       Math.abs(at - last.at) < maxAgeMs &&
@@ -178,7 +178,7 @@ async function prove(context: ProofContext, scanned: ClusterObservation, readPer
   const readAndNote: PermissionReader = async () => {
     const reading = await readPermissions();
     obstacle = reading.failure;
-    hasQueriedProxmox ||= obstacle === undefined;
+    hasQueriedProxmox ||= obstacle === undefined && !reading.isOfScan;
     return reading;
   };
   const call: ProxmoxClient['call'] = (request) => {

@@ -232,6 +232,8 @@ export interface ObservedAccess {
   permissions: Permissions;
   /** Whether a guest that is listed in no pool may be in one that the account cannot see. */
   hidesPools: boolean;
+  /** Set if a request has failed, so that this is an earlier scan's reading. */
+  isStale?: true;
 }
 
 /** The result of one cluster scan, including its failures. Lists are sorted by name or VMID. */

@@ -38,6 +38,9 @@ const trackedColumns = {
   sourceVmid: true,
   generation: true,
   inheritance: true,
+  trustVerdict: true,
+  trustFacts: true,
+  poolClaim: true,
   lastVerifiedAt: true,
 } as const;
 

@@ -44,7 +44,7 @@ import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
 export async function proveObservation(
   context: ProofContext,
   scanned: ClusterObservation,
-  readPermissions: PermissionReader = createPermissionReader(context),
+  readPermissions: PermissionReader = createPermissionReader(context, scanned.access),
 ): Promise<ClusterObservation> {
   if (!scanned.reachable) return scanned;
   const observation = await keepGenerations(context, scanned);

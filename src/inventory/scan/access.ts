@@ -3,9 +3,11 @@ import { getPermissions, type Permissions } from '../../proxmox/endpoints/access
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { readGuestAccess } from '../../proxmox/guest-access.ts';
 import type { ClusterObservation, ObservedAccess } from '../observation.ts';
-import type { ObserveOptions } from './scanner.ts';
+import { parsePoolClaim } from '../rebuilds/pool-claim.ts';
+import { readVerdict } from '../trust/verdict.ts';
+import type { ObserveOptions, TrackedTemplate } from './scanner.ts';
 
-/** Reads the permissions of a cluster that has replicas. */
+/** Reads the permissions of a cluster that has replicas, or an original that `dependsOnPool`. */
 export async function addAccess(
   observation: ClusterObservation,
   options: Pick<ObserveOptions, 'client' | 'cache' | 'known' | 'signal'>,
@@ -15,8 +17,13 @@ export async function addAccess(
   const hasReplicas =
     known.some(({ isReplica }) => isReplica) ||
     templates.some(({ details }) => details?.marker?.kind === 'replica');
-  if (!hasReplicas) return observation;
+  if (!hasReplicas && !known.some(dependsOnPool)) return observation;
   return { ...observation, access: await renewAccess(options) };
+}
+
+/** Returns whether status must say who has access to a pool that an original has joined, or that its rebuild has omitted. */
+function dependsOnPool({ trustVerdict = null, trustFacts = null, poolClaim }: TrackedTemplate): boolean {
+  return Boolean(readVerdict({ trustVerdict, trustFacts })?.isMoved || parsePoolClaim(poolClaim)?.inherited);
 }
 
 /**
@@ -28,7 +35,7 @@ export async function renewAccess(
   held?: Permissions,
 ): Promise<ObservedAccess | undefined> {
   const { cache } = options;
-  cache.access = (await readAccess(options, held)) ?? cache.access;
+  cache.access = (await readAccess(options, held)) ?? (cache.access && { ...cache.access, isStale: true });
   return cache.access;
 }
 

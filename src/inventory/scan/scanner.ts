@@ -40,7 +40,15 @@ export interface TrackedTemplate
     Partial<
       Pick<
         TemplateRow,
-        'isReplica' | 'integrity' | 'integrityCode' | 'diskCreatedAt' | 'node' | 'contentStamp'
+        | 'isReplica'
+        | 'integrity'
+        | 'integrityCode'
+        | 'diskCreatedAt'
+        | 'node'
+        | 'contentStamp'
+        | 'trustVerdict'
+        | 'trustFacts'
+        | 'poolClaim'
       >
     > {
   vmid: number;

@@ -2,6 +2,7 @@
 import { getAccountUser } from '../../domain/account.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestAccess } from '../../proxmox/guest-access.ts';
+import type { ObservedAccess } from '../observation.ts';
 import { readAccess } from '../scan/access.ts';
 import type { Permissions } from './rules.ts';
 import type { Obstacle } from './verdict.ts';
@@ -17,22 +18,32 @@ interface PermissionReading {
   readonly access?: GuestAccess;
   /** Set if the permissions are unknown for every guest. */
   readonly failure?: Obstacle;
+  /** Whether they are part of the scan's observation. */
+  readonly isOfScan?: boolean;
 }
 
 export type PermissionReader = () => Promise<PermissionReading>;
 
-/** Returns a function that reads the permissions when it is first called. That costs up to four requests. */
-export function createPermissionReader(context: PermissionContext): PermissionReader {
+/**
+ * Returns a function that reads the permissions when it is first called. That costs up to four requests, unless the scan
+ * has just read them.
+ */
+export function createPermissionReader(
+  context: PermissionContext,
+  ofScan?: ObservedAccess,
+): PermissionReader {
   let reading: Promise<PermissionReading> | undefined;
-  return () => (reading ??= readPermissions(context));
+  const read = async () =>
+    ofScan && !ofScan.isStale
+      ? { ...describePermissions(ofScan, context), isOfScan: true }
+      : describePermissions(await readAccess(context), context);
+  return () => (reading ??= read());
 }
 
-async function readPermissions({
-  client,
-  trustSources,
-  signal,
-}: PermissionContext): Promise<PermissionReading> {
-  const reading = await readAccess({ client, signal });
+function describePermissions(
+  reading: ObservedAccess | undefined,
+  { client, trustSources }: PermissionContext,
+): PermissionReading {
   if (!reading) return { permissions: () => 'unavailable', failure: 'unavailable' };
   const { guests: access, permissions: held } = reading;
   if (typeof access === 'string') return { permissions: () => access, failure: access };

@@ -79,3 +79,28 @@ test('only a scan with a verdict to give reads the ACL', async () => {
   expect(await countAclReads()).toBeGreaterThan(0);
   expect([await countAclReads(), await countAclReads()]).toEqual([0, 0]);
 });
+
+test('an original that has joined a pool costs no further request, and scans still stop early', async () => {
+  const paths: string[] = [];
+  let earlyStops = 0;
+  const environment = await createTestEnvironment({
+    world: buildWorld(),
+    isTrusted: false,
+    runAtStart: false,
+    allowEarlyStop: () => (earlyStops += 1) > 0,
+    onRequest: ({ path }) => void paths.push(path),
+  });
+  onTestFinished(() => environment.close());
+  const { replicator } = environment.boot();
+  const scan = async () => {
+    await environment.clock.advance(60_000);
+    await environment.drive(replicator.scan('lab'));
+  };
+  await scan();
+  await environment.simulator.control({ do: 'set-pool', pool: { id: 'gold', guests: [9000] } });
+  for (let count = 0; count < 4; count += 1) await scan();
+
+  paths.length = earlyStops = 0;
+  await scan();
+  expect([paths.filter((path) => path.endsWith('/access/acl')).length, earlyStops]).toEqual([1, 1]);
+});
