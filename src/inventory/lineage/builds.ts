@@ -62,7 +62,7 @@ export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): 
   const { reopenedAt = null } = context.rows.get(sourceVmid ?? 0) ?? {};
   const own = mayHaveChangedSinceCopy({ reopenedAt }, times) ? kept : undefined;
   const buildId = own ?? inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
-  return (origin && findLinkedBuildId({ origin, buildId }, context.originals)) ?? buildId;
+  return (origin && findLinkedBuildId({ origin, buildId, times }, context.originals)) ?? buildId;
 }
 
 function readGeneration(vmid: number, { templatesByVmid, rows }: BuildContext): string | undefined {

@@ -124,6 +124,20 @@ describe('in a family', () => {
     expect(await listImages(cluster, 'name: "web", channel: "stable"')).toEqual([undefined, 'old', 'old']);
   });
 
+  test("the old content keeps its promotion in a link's target", async () => {
+    const link = { from: 'lab', to: 'edge', token };
+    const cluster = await open({ families, template: build('old'), link, edgeNodes: ['edge2'] });
+    const listStable = () => listImages(cluster, 'name: "web", channel: "stable"', ['edge1', 'edge2']);
+    await cluster.installation.mutate('promoteVersion', { ...first, channel: 'stable' });
+    expect(await listStable()).toEqual(['old', 'old']);
+    await rebuild(cluster, build('new'));
+    // The target is scanned before the next transfer replaces its link copy.
+    for (const clusterId of ['lab', 'edge'])
+      expect(await cluster.installation.mutate('scanCluster', { clusterId })).toBeUndefined();
+    await cluster.wait(6 * minute);
+    expect(await listStable()).toEqual(['old', 'old']);
+  });
+
   test.each([vmid, 9001])('the new content under VMID %d does not inherit a revocation', async (newid) => {
     const cluster = await open({ families, template: build('old') });
     expect(await cluster.installation.mutate('revokeVersion', { ...first, reason: 'Bad' })).toBeUndefined();
