@@ -96,9 +96,11 @@ const proxmoxActions = {
     session.log?.(`  open port ${rule.dport} on ${describeGuest(guest)}`);
     return session.change(guest.clusterId, { do: 'set-guest', vmid: guest.vmid, firewall });
   }),
-  'move-original': choose(listOriginals, async (session, { guest }) => {
-    await session.change('lab', { do: 'remove-guest', vmid: guest.vmid });
-    await session.add({ ...guest, ...otherNode(guest) });
+  /** Leaves the configuration file as it is. */
+  'move-original': choose(listOriginals, (session, { guest }) => {
+    const { node } = otherNode(guest);
+    session.log?.(`  move ${describeGuest(guest)} to ${node}`);
+    return session.change(guest.clusterId, { do: 'move-guest', vmid: guest.vmid, node });
   }),
   /** Both actions rewrite the size of EFI disks. */
   'migrate-original': choose(listOriginals, (session, { guest }) => migrate(session, guest)),
