@@ -2,11 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
-import type { Command } from 'commander';
 import { assertEnumType } from 'graphql';
 import { format } from 'oxfmt';
 import formatOptions from '../.oxfmtrc.json' with { type: 'json' };
-import { listVisibleCommands } from '../src/cli/help.ts';
 import { createProgram } from '../src/cli/program.ts';
 import type { ClusterEntry } from '../src/config/cluster-entry.ts';
 import { logLevels } from '../src/config/config.ts';
@@ -21,6 +19,7 @@ import {
 import { createSchema } from '../src/graphql/schema/index.ts';
 import { facts } from '../src/inventory/scan/freshness.ts';
 import { systemClock } from '../src/lib/clock.ts';
+import { listCommands, listCommonOptions, renderCommand } from './cli-reference.ts';
 import { buildClustersFileSchema } from './clusters-schema.ts';
 
 const folder = join(import.meta.dirname, '..', 'docs', 'reference');
@@ -177,17 +176,18 @@ async function renderCli(): Promise<string[]> {
     random: Math.random,
     signal: new AbortController().signal,
   });
-  return ['## Commands', ...renderCommand(program, program.name())];
-}
-
-function renderCommand(command: Command, path: string): string[] {
-  // Unlike `helpInformation`, `outputHelp` includes the examples.
-  let help = '';
-  command.configureOutput({ writeOut: (text) => (help += text) }).outputHelp();
+  const commands = listCommands(program);
+  const common = listCommonOptions(commands);
+  const rows = common.map(({ flags, description, exceptions }) => [
+    code(flags),
+    description,
+    exceptions ? `All except ${exceptions.map(code).join(', ')}` : 'Those that list it',
+  ]);
   return [
-    `### ${path}`,
-    ['```text', help.trim(), '```'].join('\n'),
-    ...listVisibleCommands(command).flatMap((child) => renderCommand(child, `${path} ${child.name()}`)),
+    '## Common options',
+    table(['Option', 'Description', 'Commands'], rows),
+    '## Commands',
+    ...commands.flatMap((command) => renderCommand(command, common)),
   ];
 }
 
