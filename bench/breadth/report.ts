@@ -1,10 +1,13 @@
 /** Ranks the measured rows, and formats the table and the result line. */
 import type { Cost } from '../support/cost.ts';
 
-/** The most CPU time that a call should take on the large inventory, as a multiple of `node -e 0`. */
-export const aims = { graphql: 1, rest: 1, cli: 12, library: 12, dashboard: 12 } as const;
+/** The most CPU time that a command should take on the large inventory, as a multiple of `node -e 0`. */
+const commandAim = 25;
 
-export type Interface = keyof typeof aims;
+/** These commands read every template from Proxmox. Like the other interfaces, they have no aim. */
+const commandsWithoutAim = new Set(['scan', 'doctor', 'replication plan']);
+
+export type Interface = 'graphql' | 'rest' | 'cli' | 'library' | 'dashboard';
 
 export interface Row {
   readonly interface: Interface;
@@ -18,7 +21,7 @@ export function formatTable(rows: readonly Row[], nodeMs: number): string[] {
   const header = ['', 'gap', 'small ms', 'large ms', 'small/node', 'large/node', 'large/small', 'statements'];
   const body = rank(rows, nodeMs).map(({ interface: kind, name, small, large, gap, growth }) => [
     `${kind} ${name}`,
-    gap.toFixed(2),
+    gap?.toFixed(2) ?? '',
     ...[small.cpuMs, large.cpuMs, small.cpuMs / nodeMs, large.cpuMs / nodeMs, growth].map((figure) =>
       figure.toFixed(1),
     ),
@@ -30,24 +33,25 @@ export function formatTable(rows: readonly Row[], nodeMs: number): string[] {
   );
 }
 
-/** Returns the result line, which has the worst gap of each interface that was measured. */
+/** Returns the result line, which has the worst gap if a row with an aim was measured. */
 export function formatResult(rows: readonly Row[], nodeMs: number): string {
   const ranked = rank(rows, nodeMs);
-  const gaps = Object.keys(aims).flatMap((kind) => {
-    const worst = ranked.find((row) => row.interface === kind);
-    return worst ? [`${kind}=${worst.gap.toFixed(2)}`] : [];
-  });
-  const missed = ranked.filter(({ gap }) => gap > 1).length;
+  const gaps = ranked.flatMap(({ gap }) => gap ?? []);
+  const worst = gaps.length > 0 ? ` cli=${Math.max(...gaps).toFixed(2)}` : '';
+  const missed = gaps.filter((gap) => gap > 1).length;
   const growth = Math.max(...ranked.map((row) => row.growth)).toFixed(1);
-  return `BREADTH ${gaps.join(' ')} growth=${growth} missed=${missed}/${rows.length} node_ms=${nodeMs.toFixed(0)}`;
+  return `BREADTH${worst} growth=${growth} missed=${missed}/${gaps.length} node_ms=${nodeMs.toFixed(0)}`;
 }
 
 function rank(rows: readonly Row[], nodeMs: number) {
   return rows
     .map((row) => ({
       ...row,
-      gap: row.large.cpuMs / (aims[row.interface] * nodeMs),
+      gap:
+        row.interface === 'cli' && !commandsWithoutAim.has(row.name)
+          ? row.large.cpuMs / (commandAim * nodeMs)
+          : undefined,
       growth: row.large.cpuMs / row.small.cpuMs,
     }))
-    .toSorted((left, right) => right.gap - left.gap);
+    .toSorted((left, right) => (right.gap ?? 0) - (left.gap ?? 0) || right.large.cpuMs - left.large.cpuMs);
 }

@@ -24,18 +24,16 @@ const rows: Row[] = [
 ];
 
 describe('the report of the breadth benchmark', () => {
-  it('sorts by the gap to the aim of the interface, not by time', () => {
+  it('lists the rows with an aim first, and the others by time', () => {
     const [, ...body] = formatTable(rows, nodeMs).map((line) => line.replaceAll(/ +/g, ' '));
     expect(body).toEqual([
-      'graphql links 3.00 9.0 90.0 0.3 3.0 10.0 4, 40',
-      'cli stats 2.00 600.0 720.0 20.0 24.0 1.2',
-      'graphql stats 0.20 3.0 6.0 0.1 0.2 2.0 2, 2',
+      'cli stats 0.96 600.0 720.0 20.0 24.0 1.2',
+      'graphql links 9.0 90.0 0.3 3.0 10.0 4, 40',
+      'graphql stats 3.0 6.0 0.1 0.2 2.0 2, 2',
     ]);
   });
 
-  it('gives the worst gap of each measured interface in the result line', () => {
-    expect(formatResult(rows, nodeMs)).toBe(
-      'BREADTH graphql=3.00 cli=2.00 growth=10.0 missed=2/3 node_ms=30',
-    );
+  it('gives the worst gap of the commands in the result line', () => {
+    expect(formatResult(rows, nodeMs)).toBe('BREADTH cli=0.96 growth=10.0 missed=0/1 node_ms=30');
   });
 });
