@@ -142,16 +142,14 @@ function awaitApproval(vmids: number[]) {
   return store.prisma.pendingRemoval.createMany({ data });
 }
 
-test('removals that need a typed confirmation have no mutation', async () => {
+test('a removal is a mutation however many guests it has', async () => {
   const readSteps = async () => (await listProblems(store, clock))[0]?.remedies.flatMap(({ steps }) => steps);
   const data = [1, 2, 3, 4, 5, 6].map((vmid) => ({ clusterId, vmid, name: `old-${vmid}`, node: 'pve1' }));
   await store.prisma.template.createMany({ data });
   await awaitApproval([1, 2, 3, 4, 5]);
   expect(await readSteps()).toMatchObject([{ input: { clusterId, vmids: [1, 2, 3, 4, 5] } }]);
   await awaitApproval([6]);
-  expect(await readSteps()).toMatchObject([
-    { kind: 'CLI', args: ['removal', 'approve', 1, 2, 3, 4, 5, 6, '--cluster', 'lab'] },
-  ]);
+  expect(await readSteps()).toMatchObject([{ input: { clusterId, vmids: [1, 2, 3, 4, 5, 6] } }]);
 });
 
 test('the input of each step is valid for its mutation', async () => {
