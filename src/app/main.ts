@@ -4,6 +4,7 @@ import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
 import { isBehindProxy } from '../config/environment.ts';
 import { findDashboardUrl } from '../config/server-url.ts';
+import { firstTokenCaution } from '../domain/first-token.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import { abandonEvaluations } from '../features/placements/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
@@ -308,10 +309,10 @@ function createReloadableServices(
 }
 
 const openWarning =
-  'Authentication is disabled, so local users can read the inventory, and only this user and root can make changes (Linux only). Enable it with: template-hub token create <name> --role admin';
+  `Authentication is disabled, so local users can read the inventory, and only this user and root can make changes (Linux only). ${firstTokenCaution} Enable authentication with: template-hub token create <name> --role admin`;
 
 const proxyWarning =
-  'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN.';
+  `TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN. ${firstTokenCaution}`;
 
 /** Exposes the cluster services through getters, because a configuration reload replaces them. */
 function createServices(

@@ -4,6 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import type { ServerTlsConfig } from '../config/config.ts';
 import { isLoopback } from '../config/environment.ts';
+import { firstTokenCaution } from '../domain/first-token.ts';
 import type { Clock } from '../lib/clock.ts';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import { HubError } from '../lib/hub-error.ts';
@@ -28,7 +29,7 @@ class AuthNotConfiguredError extends HubError {
   constructor(host: string) {
     super(
       'AUTH_NOT_CONFIGURED',
-      `HOST=${host} is reachable from the network, but authentication is not configured. Run "template-hub token create <name> --role admin", set API_TOKEN (openssl rand -hex 32), or set HOST=127.0.0.1.`,
+      `HOST=${host} is reachable from the network, but authentication is not configured. Run "template-hub token create <name> --role admin", set API_TOKEN (openssl rand -hex 32), or set HOST=127.0.0.1. ${firstTokenCaution}`,
     );
   }
 }

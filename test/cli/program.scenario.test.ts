@@ -82,6 +82,7 @@ describe('config', () => {
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
     expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"template-hub token create <name> --role admin/);
+    expect(stderr).toContain('every client needs one');
     await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
     const server = startHubInProcess(args, { folder: temp.folder });
     const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);

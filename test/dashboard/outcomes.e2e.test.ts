@@ -63,6 +63,7 @@ describe('an action shows its real outcome', () => {
   test("the server's warning is shown before and after a policy is saved", async () => {
     await go('/clusters/beta?view=policy');
     await page.getByLabel('Excluded nodes').fill('BETA2');
+    expect(await page.getByRole('button', { name: 'Save policy' }).isDisabled()).toBe(true);
     await page.getByRole('complementary').getByText('did you mean "beta2"?').waitFor();
     await press(page, 'Save policy');
     await toast().getByText('did you mean "beta2"?').waitFor();

@@ -62,3 +62,9 @@ test('asks for the name columns', async () => {
   await expect.poll(() => page.getByText('Cannot import').count()).toBe(0);
   expect(dashboard.violations).toEqual([]);
 });
+
+test('asks whether a first row without a login is a student', async () => {
+  await importFile('7a.csv', Buffer.from('Al\nBo,bo@example.edu'));
+  await preview().getByRole('button', { name: 'The list has no heading row' }).click();
+  await preview().getByText('Al (no Proxmox user)').waitFor();
+});

@@ -85,6 +85,10 @@ export const outcomeRules: Readonly<Partial<Record<string, OutcomeRule>>> = {
       ],
     }),
   ),
+  resetReplicationPolicy: defineRule(
+    graphql('fragment Outcome on ResetReplicationPolicyPayload { warnings }'),
+    readWarnings,
+  ),
   removeReplicas: defineRule(
     graphql(
       'fragment Outcome on RemoveReplicasPayload { run { databaseId } removalWarnings: warnings keep { name node reason } }',

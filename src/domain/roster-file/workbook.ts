@@ -31,10 +31,11 @@ const maxSheets = 150;
 /** Converts one sheet of an .xlsx workbook to tab-separated text, whose line numbers are the sheet's row numbers. */
 export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
   try {
-    const sheets = (await readVisibleSheets(bytes)).map(show).filter(({ cells }) => cells.length > 0);
-    const sheet = chooseSheet(sheets);
+    const { visible, selectedName } = await readVisibleSheets(bytes);
+    const sheets = visible.map(show).filter(({ cells }) => cells.length > 0);
+    const sheet = chooseSheet(sheets, selectedName);
     if (!sheet) return { text: '', warnings: [] };
-    const choice = `Only the sheet ${JSON.stringify(cutCell(sheet.name))} was read. To use another one, select it and save the workbook.`;
+    const choice = `Only the sheet ${quoteName(sheet)} was read. To use another one, select it and save the workbook.`;
     const warnings = [
       ...(sheets.length > 1 ? [choice] : []),
       ...describeHidden(sheet.hiddenRows.size, 'row'),
@@ -52,7 +53,7 @@ export async function readWorkbook(bytes: Uint8Array): Promise<RosterFile> {
 }
 
 /** Returns the sheet that was selected when the workbook was saved first. */
-async function readVisibleSheets(bytes: Uint8Array): Promise<Sheet[]> {
+async function readVisibleSheets(bytes: Uint8Array): Promise<{ visible: Sheet[]; selectedName?: string }> {
   const tabs: number[] = [];
   const { sheets, activeSheet = 0 } = await readXlsx(await limitWorkbook(bytes), {
     readStyles: true,
@@ -69,7 +70,7 @@ async function readVisibleSheets(bytes: Uint8Array): Promise<Sheet[]> {
     },
   });
   const selected = sheets[tabs.indexOf(activeSheet)];
-  return [...new Set(selected ? [selected, ...sheets] : sheets)];
+  return { visible: [...new Set(selected ? [selected, ...sheets] : sheets)], selectedName: selected?.name };
 }
 
 function show({ name, cells: all = new Map<string, Cell>(), rowDefs, columns }: Sheet): ShownSheet {
@@ -94,22 +95,35 @@ function isBlank({ value, type, formulaResultType }: Cell): boolean {
 }
 
 /**
- * Returns the first sheet with a heading for names, because a workbook can also have notes or a cover sheet.
+ * Returns the first sheet with a heading for names, because a workbook can also have notes or a cover sheet. It never
+ * passes over a selected sheet that has data, because the other one may be last year's list.
  *
  * @param sheets - The sheets that are not empty, the selected one first.
  */
-function chooseSheet(sheets: readonly ShownSheet[]): ShownSheet | undefined {
+function chooseSheet(sheets: readonly ShownSheet[], selectedName: string | undefined): ShownSheet | undefined {
   if (sheets.length <= 1) return sheets[0];
   const findWith = (...headings: readonly (Heading | undefined)[]) =>
     sheets.find(({ cells }) =>
       cells.some(({ cell: { value } }) => typeof value === 'string' && headings.includes(readHeading(value))),
     );
   const found = findWith('name', 'fullName', 'firstName', 'lastName') ?? findWith('person');
+  const selected = sheets.find(({ name }) => name === selectedName);
+  if (found && selected && found !== selected) {
+    const [shown, other] = [quoteName(selected), quoteName(found)];
+    throw new RosterFileError(
+      'SHEET_UNCLEAR',
+      `The selected sheet ${shown} has no heading such as "Name", but ${other} has one. To use ${shown}, hide the other sheets. To use ${other}, select it. Then save the workbook.`,
+    );
+  }
   if (found) return found;
   throw new RosterFileError(
     'SHEET_UNCLEAR',
     'The workbook has several sheets, and none has a heading such as "Name". Add that heading above the students, or delete the other sheets.',
   );
+}
+
+function quoteName({ name }: ShownSheet): string {
+  return JSON.stringify(cutCell(name));
 }
 
 /** A hidden row becomes an empty line, and a hidden column is left out. */

@@ -6,11 +6,11 @@ import { listOnlineNodes, type ClusterObservation } from '../../inventory/observ
 import { countGuests, readSizes } from '../../inventory/storage-sizes.ts';
 import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
+import { isPoolMissing, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
-import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
+import { newGuestPath } from '../../proxmox/privileges.ts';
 import { firstVersionWith, hasBehavior } from '../../proxmox/versions.ts';
 import { readGrant, reportOn, type PrivilegeRequirement, type Finding } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
@@ -149,10 +149,7 @@ async function checkPool(
   { client, signal }: PreflightInput,
   { pool }: Partial<BuildPlacement>,
 ): Promise<Finding[]> {
-  // Without Pool.Audit, the list omits existing pools.
-  if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
-    return [];
-  if ((await listPools(client, { signal })).includes(pool)) return [];
+  if (pool === undefined || !(await isPoolMissing(client, pool, signal))) return [];
   return [fail('POOL_NOT_FOUND', `Pool ${pool} does not exist`, [`pveum pool add ${quoteShell(pool)}`])];
 }
 

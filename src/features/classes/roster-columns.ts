@@ -81,7 +81,20 @@ function detectByHeadings(headings: readonly string[], rows: Rows): Detection {
   const onlyColumn = holdsNumbers(rows, 0) ? [] : [0];
   const names = headings.length === 1 ? onlyColumn : findNameColumns(headings, rows);
   const textColumns = [...headings.keys()].filter((index) => mostValues(rows, index, isText));
-  return { names, user, question: findDoubt(headings, { names, textColumns }) };
+  const additions = textColumns.filter(
+    (index) => (kinds[index] === 'firstName' || kinds[index] === 'lastName') && addsWords(rows, index, names),
+  );
+  return { names, user, question: findDoubt(headings, { names, textColumns, additions }) };
+}
+
+/** Returns whether most values of a column have a word that the name in their row lacks. */
+function addsWords(rows: Rows, column: number, names: readonly number[]): boolean {
+  const toWords = (text = '') => new Set(text.toLowerCase().match(/\p{L}+/gu));
+  const filled = rows.filter((cells) => cells[column]);
+  const adding = filled.filter(
+    (cells) => !toWords(cells[column]).isSubsetOf(toWords(names.map((index) => cells[index]).join(' '))),
+  );
+  return adding.length > filled.length / 2;
 }
 
 /** Without headings, the first column holds the names and the second the logins. Empty columns do not count. */

@@ -17,13 +17,11 @@ const causes = {
     `The heading ${heading} is repeated or numbered. If its columns are separate lists, move them into one.`,
   merged: (heading: string) => `The heading ${heading} spans several columns.`,
   partial: (heading: string) => `The column ${heading} may hold only a part of each name.`,
-  firstRow: (name: string) =>
-    `Only the first row, ${name}, has no login. If it is no student, delete it or specify that the list has a heading row.`,
 };
 
 export interface Question {
   readonly kind: keyof typeof causes;
-  /** The heading or name that the cause quotes. */
+  /** The heading that the cause quotes. */
   readonly subject?: string;
 }
 
@@ -35,10 +33,11 @@ const nameHeadings = nameParts.union(new Set<Heading>(['name', 'fullName', 'pers
  *
  * @param columns.names - The indexes of the suggested columns.
  * @param columns.textColumns - The indexes of all columns whose values could be parts of names.
+ * @param columns.additions - The indexes of the columns of first or last names with words that the suggested columns lack.
  */
 export function findDoubt(
   headings: readonly string[],
-  { names, textColumns }: { readonly names: readonly number[]; readonly textColumns: readonly number[] },
+  { names, textColumns, additions }: Readonly<Record<'names' | 'textColumns' | 'additions', readonly number[]>>,
 ): Question | undefined {
   const used = names.map((index) => headings[index] ?? '');
   const unused = textColumns.filter((index) => !names.includes(index));
@@ -53,10 +52,10 @@ export function findDoubt(
   // Only the first cell of a merged heading has its text.
   const merged = names.find((index) => headings[index + 1] === '' && unused.includes(index + 1));
   if (merged !== undefined) return { kind: 'merged', subject: headings[merged] ?? '' };
-  const isPartial = used.length === 1 && nameParts.has(readHeading(first));
-  return isPartial && others.some((other) => readHeading(other) === undefined)
-    ? { kind: 'partial', subject: first }
-    : undefined;
+  const isPartial =
+    (nameParts.has(readHeading(first)) && others.some((other) => readHeading(other) === undefined)) ||
+    additions.length > 0;
+  return used.length === 1 && isPartial ? { kind: 'partial', subject: first } : undefined;
 }
 
 /** A second surname can also have a word for its number, as in "Segundo apellido" beside "Apellido". */

@@ -20,7 +20,7 @@ import {
 import type { ClassStatus } from './live-status.ts';
 import type { MachineRow } from './model.ts';
 import { chooseColumns, type ChosenColumns } from './roster-columns.ts';
-import { describeQuestion, quote, type Question } from './roster-questions.ts';
+import { describeQuestion, quote } from './roster-questions.ts';
 import { readTable, tooManyStudents, type RosterTable } from './roster-table.ts';
 
 export type RosterEntry = Pick<MachineRow, 'assignedTo' | 'proxmoxUser'>;
@@ -93,22 +93,16 @@ function interpret(text: string, { users, ...options }: RosterOptions & RosterRu
     nameColumns: chosen.names.map((column) => column + 1),
     userColumn: chosen.user === -1 ? null : chosen.user + 1,
   };
-  const ask = (question: Question) => {
-    return {
-      ...layout,
-      nameColumns: [],
-      students: [],
-      warnings: [],
-      issues: [describeQuestion(question, table)],
-    };
-  };
-  if (chosen.question) return ask(chosen.question);
+  const ask = (question: string) => ({ ...layout, students: [], warnings: [], issues: [question] });
+  if (chosen.question) return { ...ask(describeQuestion(chosen.question, table)), nameColumns: [] };
   const { entries, warnings, issues } = readStudents(table, chosen, options);
   const isDeclared = hasHeader || options.hasHeader !== undefined;
   const withoutLogin = entries.filter(({ proxmoxUser, otherLogins }) => !proxmoxUser && !otherLogins);
   const isOddOneOut = entries.length > 1 && withoutLogin.length === 1 && withoutLogin[0] === entries[0];
-  if (!isDeclared && !options.nameColumns?.length && entries[0] && isOddOneOut)
-    return ask({ kind: 'firstRow', subject: entries[0].assignedTo });
+  if (!isDeclared && entries[0] && isOddOneOut)
+    return ask(
+      `Only the first row, ${quote(entries[0].assignedTo)}, has no login. If it is a title, specify that the list has a heading row. If it is a student, specify that the list has none.`,
+    );
   // A heading has lines below it, and contains no login.
   const mayBeHeading = rows.length > 1 && !rows[0]?.cells.join('').includes('@');
   if (!isDeclared && entries[0] && mayBeHeading)

@@ -5,8 +5,9 @@ import { previewProof, previewVerdicts, type StoreReader } from '../../inventory
 import { createPermissionReader } from '../../inventory/trust/permissions.ts';
 import { isInService, obstacleReasons } from '../../inventory/trust/verdict.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { quoteShell } from '../../lib/shell.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
+import { findMissingGuestPrivileges, isPoolMissing } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
@@ -134,6 +135,11 @@ function describeScanFailure({ failure }: ClusterObservation): CheckResult {
 
 async function diagnosePrivileges(context: DiagnosisContext): Promise<CheckResult[]> {
   const { cluster, client, version, policy, definitions, observation } = context;
+  const { pool } = policy;
+  if (pool !== undefined && (await isPoolMissing(client, pool))) {
+    const message = `cannot be checked, because the policy's pool ${pool} does not exist; correct the policy or create the pool`;
+    return [reportOn('privileges').fail('POOL_NOT_FOUND', message, [`pveum pool add ${quoteShell(pool)}`])];
+  }
   const images = listImageStorages('value' in definitions ? definitions.value : []);
   const special = client.isRoot ? [] : listTemplateRequirements(observation.templates, version);
   const classCount = await context.readStore?.(({ prisma }) =>

@@ -6,12 +6,14 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
+import { HubError } from '../../lib/hub-error.ts';
 import { listScheduleWarnings, validatePolicy, type ReplicationPolicy } from '../placements/index.ts';
 import {
   applyFilePause,
   applyPause,
   assertSamePolicy,
   choosePolicy,
+  digestPolicy,
   readPolicies,
   readPolicy,
 } from './effective-policy.ts';
@@ -42,7 +44,7 @@ export async function setPolicy(
       : [`Replication of ${clusterId} stays paused until you remove "paused: true" from the clusters file`];
   const warnings = [...pauseWarnings, ...listScheduleWarnings(policy)];
   const result = { clusterId, policy: effective, source: 'STORED' } as const;
-  const check = async () => [...warnings, ...(await checkPolicy(engine, cluster, { policy, replaced }))];
+  const check = async () => [...warnings, ...(await checkPolicy(engine, cluster, { policy, replaced, dryRun }))];
   if (dryRun) {
     const preview = await previewPolicy(engine, cluster, await applyPause(engine, clusterId, effective));
     return { ...result, ...preview, warnings: [...new Set([...(await check()), ...preview.plan.warnings])] };
@@ -58,14 +60,23 @@ export async function excludeTemplates(
   clusterId: string,
   added: readonly string[],
 ): Promise<void> {
-  const policy = (await readPolicies(engine, [clusterId])).get(clusterId)?.policy;
-  if (!policy || added.every((name) => policy.templates.exclude.names.includes(name))) return;
+  const current = (await readPolicies(engine, [clusterId])).get(clusterId);
+  if (!current) return;
+  const { policy } = current;
   const { include, exclude } = policy.templates;
+  if (added.every((name) => exclude.names.includes(name))) return;
   const names = [...new Set([...exclude.names, ...added])];
-  await setPolicy(engine, {
-    clusterId,
-    policy: { ...policy, templates: { include, exclude: { ...exclude, names } } },
-  });
+  try {
+    await setPolicy(engine, {
+      clusterId,
+      policy: { ...policy, templates: { include, exclude: { ...exclude, names } } },
+      expectedDigest: digestPolicy(current),
+    });
+  } catch (error) {
+    if (!(error instanceof HubError) || error.code !== 'STATE_CHANGED') throw error;
+    // Another policy was saved in the meantime, so add the names to that one.
+    await excludeTemplates(engine, clusterId, added);
+  }
 }
 
 /** Makes the cluster's worker plan again, so that placement statuses reflect the new policy. */
@@ -107,11 +118,12 @@ export async function resetPolicy(
 ): Promise<PolicyChangeResult> {
   const cluster = getCluster(engine, clusterId);
   const effective = choosePolicy(engine, clusterId, null);
-  if (request.dryRun)
-    return {
-      ...effective,
-      ...(await previewPolicy(engine, cluster, await applyPause(engine, clusterId, effective.policy))),
-    };
+  if (request.dryRun) {
+    const { policy } = effective;
+    const preview = await previewPolicy(engine, cluster, await applyPause(engine, clusterId, policy));
+    const edit = { policy, replaced: await readPolicy(engine, clusterId), dryRun: true };
+    return { ...effective, ...preview, warnings: await checkPolicy(engine, cluster, edit) };
+  }
   const { count } = await engine.store.transaction(async (database) => {
     await assertSamePolicy(engine, database, { ...request, clusterId });
     return database.replicationPolicy.deleteMany({ where: { clusterId } });

@@ -9,13 +9,14 @@ import { findUnknownPolicyNames, type ReplicationPolicy } from '../placements/in
 import { listIdleExclusions, listUnusableStorages, type PolicyEdit } from './plan/policy-warnings.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 
-/** Compares the policy with the last scan. Only a new pool is looked up in Proxmox, because scans list no pools. */
+/** Compares the policy with the last scan. Scans list no pools, so Proxmox is asked for a new pool, and in a dry run. */
 export async function checkPolicy(
   { store: { prisma } }: ReplicationRuntime,
   cluster: EngineCluster,
-  edit: PolicyEdit,
+  edit: PolicyEdit & { readonly dryRun: boolean },
 ): Promise<string[]> {
-  const { policy, replaced } = edit;
+  const { policy, replaced, dryRun } = edit;
+  const checksPool = dryRun || policy.pool !== replaced.pool;
   const where = { clusterId: cluster.id };
   const nodes = (await prisma.node.findMany({ where, select: { name: true } })).map(({ name }) => name);
   const storages = await prisma.storage.findMany({ where: { ...where, enabled: true } });
@@ -28,7 +29,7 @@ export async function checkPolicy(
     ...findUnknownPolicyNames(policy, { nodes, storages: storageNames, templates }),
     ...listUnusableStorages(policy, { nodes, storages }),
     ...listIdleExclusions(edit, templates),
-    ...(policy.pool === replaced.pool ? [] : ((await ignoreProxmoxError(checkPool(cluster, policy))) ?? [])),
+    ...(checksPool ? ((await ignoreProxmoxError(checkPool(cluster, policy))) ?? []) : []),
   ];
 }
 

@@ -6,6 +6,7 @@
 export { createProblemService, requireProblem, type ProblemService } from './acknowledgements.ts';
 export { isBuildFailing, readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
+export { readRetryCaution } from './failed-removals.ts';
 export { computeHeadline, type Headline } from './headline.ts';
 export { readHubProblems, readOverdueScans } from './hub.ts';
 export { listProblems, readStatus, type Status } from './summary.ts';

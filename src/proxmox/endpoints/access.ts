@@ -252,6 +252,12 @@ export function listPools(client: ProxmoxClient, options?: CallOptions): Promise
   return client.call(get('/pools', poolsResponse, options));
 }
 
+/** Returns whether a pool is known not to exist. Without Pool.Audit, the list omits existing pools. */
+export async function isPoolMissing(client: ProxmoxClient, pool: string, signal?: AbortSignal): Promise<boolean> {
+  const held = await readPrivileges(client, [`/pool/${pool}`], signal);
+  return held.has(requiredTo.readPools) && !(await listPools(client, { signal })).includes(pool);
+}
+
 /** Adds a guest to a pool. Requires Pool.Allocate on the pool, and fails if the guest is already in a pool. */
 export function addPoolMember(
   client: ProxmoxClient,

@@ -44,6 +44,7 @@ test.each<[string, string, string[], RosterOptions?]>([
   ['names of parents', "Parent Name,Student's Name,Login\nEva Roth,Mia Roth,mia@pve", [mia]],
   ['a name beside the name of the student', 'Name,Student Name\nEva Roth,Mia Roth', ['Mia Roth']],
   ['a full name beside a first name', 'Name,First name\nMia Roth,Mia', ['Mia Roth']],
+  ['a student beside the same surname', 'Student;Surname\nROTH, Mia;Roth', ['ROTH, Mia']],
   ['numbers under "Student"', 'Student,Name,Login\ns7,Mia Roth,mia@pve', [mia]],
   ['"Name, Vorname"', 'Matrikelnummer;Name, Vorname;Login\n7;Roth, Mia;mia@pve', ['Roth, Mia|mia@pve']],
   ['"Name, Vorname" beside a class', 'Name, Vorname;Klasse\nRoth, Mia;7a', ['Roth, Mia']],
@@ -167,7 +168,6 @@ test.each<[string, string, string[], RosterOptions?]>([
 });
 
 const second = /^The second column holds neither/;
-const firstRow = /^Only the first row, "Networks", has no login/;
 
 test.each<[string, string, RegExp, string, string[], RosterOptions?]>([
   ['pasted first and last names', 'Mia\tRoth\nBo\tEk', second, '1,2', ['Mia Roth', 'Bo Ek']],
@@ -204,17 +204,9 @@ test.each<[string, string, RegExp, string, string[], RosterOptions?]>([
   ['a merged surname', 'Apellidos;;Nombre\nRuiz;Gil;Eva', /"Apellidos" spans/, '3,1,2', ['Eva Ruiz Gil']],
   ['only a first name', 'Nome;Apelido\nRui;Sá', /"Nome" may hold only a part/, '1,2', ['Rui Sá']],
   ['only a last name', 'Apellidos;Nombres\nRuiz;Eva', /"Apellidos" may hold only/, '2,1', ['Eva Ruiz']],
-  ['a title above logins', 'Networks\nMia Roth,mia@pve', firstRow, '1', ['Networks', mia]],
-  ['a title apart from logins', 'Networks\n\nMia Roth,mia@pve\nTotal', firstRow, '1', ['Networks', mia]],
-  ['a title above addresses', 'Networks\nBo,bo@example.edu', firstRow, '1', ['Networks', 'Bo']],
-  [
-    'a title above logins without a realm',
-    'Networks\nMia Roth,mia',
-    firstRow,
-    '1',
-    ['Networks', mia],
-    { realm: 'pve' },
-  ],
+  ['a name beside a first name', 'Naam;Voornaam\nJansen;Jan', /"Naam" may hold only/, '2,1', ['Jan Jansen']],
+  ['a name beside a last name', 'Naam;Achternaam\nMia;Roth', /"Naam" may hold only/, '1,2', ['Mia Roth']],
+  ['a student beside a surname', 'Student;Surname\nMia;Roth', /"Student" may hold only/, '1,2', ['Mia Roth']],
 ])('the names are in doubt with %s', (...[, text, cause, answer, students, options]) => {
   expect(previewRoster(text, options)).toMatchObject({
     nameColumns: [],
@@ -222,6 +214,22 @@ test.each<[string, string, RegExp, string, string[], RosterOptions?]>([
     issues: [expect.stringMatching(cause)],
   });
   expect(read(text, { ...options, nameColumns: answer.split(',') })).toEqual(students);
+});
+
+test.each<[string, string, string, RosterOptions?]>([
+  ['above logins', 'Networks\nMia Roth,mia@pve', mia],
+  ['apart from logins', 'Networks\n\nMia Roth,mia@pve\nTotal', mia],
+  ['above addresses', 'Networks\nBo,bo@example.edu', 'Bo'],
+  ['above logins without a realm', 'Networks\nMia Roth,mia', mia, { realm: 'pve' }],
+])('only hasHeader decides whether a row %s is a title', (...[, text, student, options]) => {
+  for (const nameColumns of [undefined, ['1']])
+    expect(previewRoster(text, { ...options, nameColumns })).toMatchObject({
+      nameColumns: [1],
+      students: [],
+      issues: [expect.stringMatching(/^Only the first row, "Networks", has no login(?!.*name columns)/)],
+    });
+  expect(read(text, { ...options, hasHeader: true })).toEqual([student]);
+  expect(read(text, { ...options, hasHeader: false })).toEqual(['Networks', student]);
 });
 
 test('addresses without headings are no users, and the preview says how to use them', () => {

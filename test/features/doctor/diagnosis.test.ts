@@ -273,6 +273,14 @@ describe('running the commands that doctor suggests', () => {
     ]);
   });
 
+  it('grants nothing on a pool that does not exist', async () => {
+    const acl = [grant('/', 'PVEAuditor'), grantToken('/', 'PVEAuditor')];
+    const checks = await diagnose(new Lab(buildCluster({ roles: [readmeRole], acl })), { pool: 'hbu' });
+    expect(checks.flatMap(({ commands }) => commands).filter((command) => command.includes('hbu'))).toEqual([
+      'pveum pool add hbu',
+    ]);
+  });
+
   it('grants the missing privileges if the policy creates replicas in a pool', async () => {
     const acl = [grant('/pool/hub', 'PVEAuditor'), grantToken('/pool/hub', 'PVEAuditor')];
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));

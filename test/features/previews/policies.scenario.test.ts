@@ -62,6 +62,13 @@ test('a pool, storage or exclusion that cannot work is a warning', async () => {
   expect(await warn('templates.exclude.names=[debain-*]')).toContain('"debain-*", which matches no template');
   const usable = ['pool=templates', 'storage={"*": local-lvm}', 'templates.exclude.names=[debian-*]'];
   expect((await preview(lab, ...usable)).warnings).toEqual([]);
+
+  await runHub(lab, 'replicate', 'policy', 'set', 'lab', 'pool=gone');
+  expect.soft(await warn('outdated=keep')).toContain('pool "gone", which does not exist');
+  lab.configure({ replication: { pool: 'gone', storage: { '*': 'local' } } });
+  expect(await runHub(lab, 'replicate', 'policy', 'reset', 'lab', '--dry-run')).toMatch(
+    /"local", which cannot hold.*pool "gone", which does not exist/s,
+  );
 });
 
 type Policy = ReplicationPolicyInput;

@@ -71,3 +71,22 @@ test('a failed removal is a problem, and its retry leaves the run as it was', as
   expect(await readRun(cluster, id)).toEqual(failed);
   expect(await cluster.readWarnings()).toEqual([]);
 });
+
+test('the retry of a failed removal has the caution once its replica is the last copy', async () => {
+  const cluster = await openFollowedCluster();
+  const [, last, ...others] = cluster.listTemplates(original.name);
+  const fault = { kind: 'refuse', status: 403, reason: 'Permission check failed', method: 'DELETE' } as const;
+  await cluster.change({ do: 'fault-on', fault });
+  const id = await removeReplica(cluster, last?.vmid);
+  await cluster.wait(minute);
+  const read = async (source: string) => JSON.stringify(await cluster.query(source, z.unknown()));
+  const readRemedies = () => read('{ result: problems { remedies { label caution } } }');
+  const readCaution = () => read(`{ result: replicationRun(id: "${id}") { retryCaution } }`);
+  expect(await readRemedies()).not.toContain('last copies');
+
+  for (const { vmid } of [original, ...others]) await cluster.change({ do: 'remove-guest', vmid });
+  await cluster.change({ do: 'broadcast' });
+  await cluster.wait(minute);
+  expect(await readRemedies()).toMatch(/"Retry","caution":"[^"]*last copies/);
+  expect(await readCaution()).toContain('last copies');
+});

@@ -101,3 +101,20 @@ test('a stored policy whose schedule never fires still applies, and can be chang
     replicator.setPolicy({ clusterId, policy: { ...policy, schedule: '0 2 31 2 *' } }),
   ).rejects.toMatchObject({ code: 'INVALID_POLICY' });
 });
+
+test('two exclusions at the same time are both saved', async () => {
+  await environment.close();
+  environment = await createTestEnvironment({
+    world: buildWorld({ nodes: 2, local: 2, shared: 0 }),
+    policy: { nodes: { exclude: ['pve*'] } },
+  });
+  server = environment.boot();
+  await environment.settle(server);
+  const { replicator } = server;
+  const request = { clusterId, excludeSources: true, trigger: 'MUTATION' } as const;
+  await environment.drive(
+    Promise.all([9000, 9001].map((vmid) => replicator.removeReplicas({ ...request, sourceVmids: [vmid] }))),
+  );
+  const policies = await environment.drive(replicator.readPolicies([clusterId]));
+  expect(policies?.get(clusterId)?.policy.templates.exclude.names).toHaveLength(2);
+});

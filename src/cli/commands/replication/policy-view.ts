@@ -43,6 +43,7 @@ const policiesDocument = graphql(
         clusterId
         replicationPolicy {
           ...PolicyFields
+          digest
         }
       }
     }
@@ -51,11 +52,13 @@ const policiesDocument = graphql(
 );
 
 /** Lists each cluster's effective policy, omitting clusters whose policy is unavailable. */
-export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
+export async function listPolicies(api: ApiClient): Promise<{ view: PolicyView; digest: string }[]> {
   const { clusters } = await api.request(policiesDocument, {});
-  return clusters.flatMap(({ clusterId, replicationPolicy }) =>
-    replicationPolicy ? [toPolicyView(clusterId, replicationPolicy)] : [],
-  );
+  return clusters.flatMap(({ clusterId, replicationPolicy }) => {
+    if (!replicationPolicy) return [];
+    const { digest, ...settings } = replicationPolicy;
+    return { view: toPolicyView(clusterId, settings), digest };
+  });
 }
 
 /** Converts a policy returned by the API to the format used in the clusters file. */

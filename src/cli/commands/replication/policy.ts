@@ -76,16 +76,16 @@ async function showPolicy(
   context: CliContext,
 ): Promise<void> {
   const policies = await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    if (requestedId === undefined) return listPolicies(api);
-    return [await findPolicy(api, requestedId)];
+    const found = requestedId === undefined ? await listPolicies(api) : [await findPolicy(api, requestedId)];
+    return found.map(({ view }) => view);
   });
   if (options.json) writeJson(context.stdout, policies);
   else printPolicies(policies, options, context);
 }
 
-async function findPolicy(api: ApiClient, requestedId: string): Promise<PolicyView> {
+async function findPolicy(api: ApiClient, requestedId: string): Promise<{ view: PolicyView; digest: string }> {
   const { clusterId } = await selectCluster(api, requestedId);
-  const found = (await listPolicies(api)).find((view) => view.clusterId === clusterId);
+  const found = (await listPolicies(api)).find(({ view }) => view.clusterId === clusterId);
   if (found) return found;
   throw new CommandFailed('OFFLINE', 'Policies are unavailable because the server is in offline mode.');
 }
@@ -108,7 +108,7 @@ const setDocument = graphql(
 const resetDocument = graphql(
   mutation(
     'resetReplicationPolicy',
-    'policy { ...PolicyFields excludedNodes { name replicaCount } } effects { ...EffectFields }',
+    'policy { ...PolicyFields excludedNodes { name replicaCount } } effects { ...EffectFields } warnings',
   ),
   [policyFields, effectFields],
 );
@@ -123,10 +123,12 @@ async function setPolicy(
       `Specify the cluster first: template-hub replicate policy set <cluster> ${clusterId}`,
     );
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
-    const before = await findPolicy(api, clusterId);
-    const updated = await editPolicy({ current: before.policy, changes, file: options.file }, context);
+    const { view, digest } = await findPolicy(api, clusterId);
+    const updated = await editPolicy({ current: view.policy, changes, file: options.file }, context);
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
-    const payload = await mutate(api, setDocument, input);
+    // A file replaces the whole policy, so it does not depend on the one that was read.
+    const expectedDigest = options.file === undefined ? digest : undefined;
+    const payload = await mutate(api, setDocument, { ...input, expectedDigest });
     await printPolicyResult(clusterId, payload, { options, context });
   });
 }
@@ -134,7 +136,7 @@ async function setPolicy(
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const payload = await mutate(api, resetDocument, { clusterId, dryRun: options.dryRun });
-    await printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
+    await printPolicyResult(clusterId, { ...payload, plan: null }, { options, context });
   });
 }
 

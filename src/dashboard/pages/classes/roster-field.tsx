@@ -157,9 +157,11 @@ function RosterPreview({
   // Typed students rarely need the options. Headings or a third column indicate a pasted table.
   const isTable = isImported || plan.hasHeader || plan.columns.length > 2;
   const needsNames = plan.nameColumns.length === 0;
+  const needsHeader =
+    !needsNames && !plan.hasHeader && plan.students.length === 0 && rosterOptions.hasHeader === undefined;
   return (
     <section aria-label="Roster preview">
-      <details open={isTable || needsNames || Object.keys(rosterOptions).length > 0}>
+      <details open={isTable || needsNames || needsHeader || Object.keys(rosterOptions).length > 0}>
         <summary>Headings, columns and realm</summary>
         <CheckField
           name="hasHeader"
@@ -167,6 +169,13 @@ function RosterPreview({
           value={rosterOptions.hasHeader ?? plan.hasHeader}
           change={(hasHeader) => choose({ hasHeader })}
         />
+        {needsHeader && (
+          <p>
+            <button type="button" onClick={() => choose({ hasHeader: false })}>
+              The list has no heading row
+            </button>
+          </p>
+        )}
         <ChecksField
           name="nameColumns"
           label="Name columns"

@@ -85,7 +85,7 @@ export function FamilyEditor({ stored, digest = '', origin, takenNames = [], onS
       draft={draft}
       preview={preview}
       start={stored === undefined ? 'Create family' : 'Save family'}
-      isIncomplete={isBuilt && !isComplete}
+      isIncomplete={preview.isLoading || (isBuilt && !isComplete)}
       action={save}
     >
       {preview.plan && (stored || preview.plan.effects.length > 0) && (

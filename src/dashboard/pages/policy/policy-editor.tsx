@@ -66,7 +66,7 @@ export function PolicyEditor({ cluster, policy, children, onSaved }: PolicyEdito
     load: fetchPlans,
     delay: isChanged ? debounceMs : 0,
   });
-  const canSave = isChanged && !draft.hasConflict && !isInvalid(preview);
+  const canSave = isChanged && !draft.hasConflict && !preview.isLoading && !isInvalid(preview);
 
   const finish = async (outcome: Outcome) => {
     if (hasFailed(outcome)) return outcome;

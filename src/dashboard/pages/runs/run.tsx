@@ -1,16 +1,19 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
+import { PreviewFeedback } from '../../actions/feedback.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
-import { FormSheet } from '../../actions/sheets.tsx';
+import { FormSheet, type FormSheetProps } from '../../actions/sheets.tsx';
+import { usePreview } from '../../actions/use-preview.ts';
 import { Fact } from '../../components/fact.tsx';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { foundNoNewImage, RunProgress, RunState } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
-import { mutate } from '../../live/client.ts';
+import { mutate, send } from '../../live/client.ts';
 import { graphql, mutation } from '../../live/graphql.ts';
+import { succeeded } from '../../live/outcome.ts';
 import { usePageQuery } from '../../live/page-query.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs, isTeacher } from '../../live/session.ts';
@@ -242,18 +245,36 @@ function RunActions({ run }: { run: RunView }) {
           onClose={close}
         />
       )}
-      {dialog === 'retry' && (
-        <FormSheet
-          title="Retry this run"
-          start="Retry run"
-          warning="This run deletes guests."
-          {...retry}
-          onClose={close}
-        >
-          <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
-        </FormSheet>
-      )}
+      {dialog === 'retry' && <RetrySheet run={run} {...retry} onClose={close} />}
     </div>
+  );
+}
+
+const cautionDocument = graphql(`
+  query RetryCaution($id: ID!) {
+    replicationRun(id: $id) {
+      retryCaution
+    }
+  }
+`);
+
+async function fetchCaution(variables: { id: string }) {
+  return { ...succeeded, plan: (await send(cautionDocument, variables)).replicationRun };
+}
+
+function RetrySheet({ run, ...props }: { run: RunView } & Pick<FormSheetProps, 'action' | 'success' | 'onClose'>) {
+  const preview = usePreview({ id: run.id }, { load: fetchCaution, delay: 0 });
+  return (
+    <FormSheet
+      title="Retry this run"
+      start="Retry run"
+      warning={preview.plan?.retryCaution ?? 'This run deletes guests.'}
+      isIncomplete={preview.isLoading}
+      {...props}
+    >
+      <p>A new run will retry {pluralize(countRetryableSteps(run.steps), 'failed or cancelled step')}.</p>
+      <PreviewFeedback preview={preview} />
+    </FormSheet>
   );
 }
 

@@ -114,6 +114,10 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
       description: 'The policy now in effect. Null on error.',
     }),
     effects: t.field(effectsField),
+    warnings: t.stringList({
+      description: 'Warnings about the policy that would apply, such as a missing pool. Set only in a dry run.',
+      resolve: ({ result }) => result?.warnings ?? [],
+    }),
   }),
 });
 

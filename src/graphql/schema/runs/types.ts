@@ -1,4 +1,5 @@
 import type { Prisma } from '../../../../prisma/types.ts';
+import { readRetryCaution } from '../../../features/status/index.ts';
 import { readRemoveOptions } from '../../../guests/index.ts';
 import { readMovedSteps } from '../../../jobs/index.ts';
 import { parseId, parseRowId } from '../../ids.ts';
@@ -56,6 +57,12 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       nullable: true,
       description:
         'Database ID of the run that `retryReplicationRun` started for this run. Null if there is none.',
+    }),
+    retryCaution: t.string({
+      nullable: true,
+      description: 'Set if the run is a removal whose retry would delete the last copies of an image.',
+      select: { kind: true },
+      resolve: ({ id, kind }, _args, { prisma }) => (kind === 'REMOVAL' ? readRetryCaution(prisma, id) : null),
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
     startedAt: t.expose('startedAt', {
