@@ -22,18 +22,19 @@ test('the gate runs each listed variant', () => {
   );
 });
 
-test('each variant runs once with all its checks, in the gate or in the nightly stage', () => {
+test('each variant runs once, in the gate or in the nightly stage', () => {
   const nightly = selectVariants(allWorkflows, 'nightly');
   expect(nightly.filter(({ workflow }) => workflow.watchesCommits === false)).toEqual([]);
-  expect(listTitles([...watched, ...nightly])).toEqual(listTitles(listCases(allWorkflows)));
+  expect(listTitles([...gate, ...nightly])).toEqual(listTitles(listCases(allWorkflows)));
 });
 
-test('each workflow runs once on an older version, and those of the core do so in the gate', () => {
-  const inGate = selectForOlderVersion(allWorkflows, 'gate');
+test('an older version gets the core in the gate, and less than half of the others nightly', () => {
+  const inGate = selectForOlderVersion('gate');
+  const nightly = selectForOlderVersion('nightly');
   expect(inGate.map(({ workflow }) => workflow.title)).toEqual(core.map(({ title }) => title));
-  expect(listTitles([...inGate, ...selectForOlderVersion(allWorkflows, 'nightly')])).toEqual(
-    listTitles(gate),
-  );
+  expect(listTitles([...inGate, ...nightly])).toEqual(listTitles(selectForOlderVersion(undefined)));
+  expect(listTitles(gate)).toEqual(expect.arrayContaining(listTitles(nightly)));
+  expect(nightly.length).toBeLessThan(gate.length / 2);
 });
 
 test.each([

@@ -4,9 +4,12 @@
  */
 import type { TestPart } from '../../scripts/test-selection.ts';
 import { core } from './core.ts';
+import { findingClones } from './finding-clones.ts';
+import { linking, rebuilding, updating } from './renewing.ts';
+import { storageMaintenance } from './storage-maintenance.ts';
 import { listCases, type TestCase, type Workflow } from './support/workflow.ts';
 
-/** The variants in which the gate also checks the headline after every commit. The nightly stage does so in all others. */
+/** The variants in which the gate also checks the headline after every commit. The nightly stage does so in all of its own. */
 export const watchedVariants = [
   'replicate at startup (qemu, <name>-replica)',
   'rebuild under the same VMID and name (qemu, <name>-replica)',
@@ -48,8 +51,7 @@ export const gateVariants = [
 ];
 
 /**
- * Lists the cases that a part runs, or all of them if no part is chosen. The nightly stage repeats a case of the gate
- * only to add the check after every commit, which accidents never have.
+ * Lists the cases that a part runs, or all of them if no part is chosen. The nightly stage repeats no case of the gate.
  */
 export function selectVariants(workflows: readonly Workflow[], part: TestPart | undefined): TestCase[] {
   const cases = listCases(workflows);
@@ -58,27 +60,31 @@ export function selectVariants(workflows: readonly Workflow[], part: TestPart | 
   const chosen = [...byWorkflow.values()].flatMap(
     (variants) => variants.find(({ title }) => gateVariants.includes(title)) ?? variants.slice(0, 1),
   );
-  const complete = chosen.filter(
-    ({ title, workflow }) => watchedVariants.includes(title) || workflow.isAccident,
-  );
-  if (part === 'nightly') return cases.filter((testCase) => !complete.includes(testCase));
+  if (part === 'nightly') return cases.filter((testCase) => !chosen.includes(testCase));
   return chosen.map((testCase) =>
-    complete.includes(testCase)
+    watchedVariants.includes(testCase.title) || testCase.workflow.isAccident
       ? testCase
       : { ...testCase, workflow: { ...testCase.workflow, watchesCommits: false } },
   );
 }
 
 /**
- * Lists the cases that a part runs on each older Proxmox VE version: the gate's variant of each workflow. The gate has
- * the core's workflows, and the nightly stage all others.
+ * The workflows besides the core's that meet a difference between Proxmox VE versions: privileges, linked clones on
+ * LVM-thin, moved disks, remote migration and the reuse of VMIDs (see `firstVersionWith`).
  */
-export function selectForOlderVersion(
-  workflows: readonly Workflow[],
-  part: TestPart | undefined,
-): TestCase[] {
-  const coreTitles = new Set(core.map(({ title }) => title));
-  return selectVariants(workflows, 'gate').filter(
-    ({ workflow }) => part === undefined || coreTitles.has(workflow.title) === (part === 'gate'),
-  );
+const versionDependent: readonly Workflow[] = [
+  ...updating,
+  ...findingClones,
+  ...storageMaintenance,
+  ...linking,
+  ...rebuilding,
+];
+
+/**
+ * Lists the cases that a part runs on each older Proxmox VE version, in the gate's variant. The gate has the core's
+ * workflows, and the nightly stage those that depend on the version.
+ */
+export function selectForOlderVersion(part: TestPart | undefined): TestCase[] {
+  const workflows = [...(part === 'nightly' ? [] : core), ...(part === 'gate' ? [] : versionDependent)];
+  return selectVariants(workflows, 'gate');
 }

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { readTestPart } from '../../../scripts/test-selection.ts';
-import { allWorkflows } from '../all.ts';
 import { selectForOlderVersion } from '../gate.ts';
 import { openSimulatedLab } from './simulated-lab.ts';
 import { runWorkflow } from './workflow.ts';
 
-/** Defines a test for each workflow on a Proxmox VE version other than the default. */
+/** Defines a test for the chosen workflows on a Proxmox VE version other than the default. */
 export function testWorkflowsOn(version: string): void {
-  const cases = selectForOlderVersion(allWorkflows, readTestPart(process.env));
+  const cases = selectForOlderVersion(readTestPart(process.env));
   test.each(cases.map((testCase) => [testCase.title, testCase] as const))(
     `%s on ${version}`,
     async (_title, { workflow, variant }) => {
