@@ -2,7 +2,6 @@
 import { formatTemplate } from '../../inventory/assigned-name.ts';
 import { lacksBridge, readBridgeFacts, type BridgeFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ObservedTemplate } from '../../inventory/observation.ts';
-import { facts as clusterFacts, isFresh } from '../../inventory/scan/freshness.ts';
 import { digest } from '../../lib/digest.ts';
 import { listBridges } from '../../proxmox/endpoints/nodes.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
@@ -19,29 +18,26 @@ const unlistedAdvice =
 type BridgeUse = Pick<ServedTemplate, 'source' | 'node'> & { readonly bridge: string };
 
 /**
- * Creates a check that lists the bridges of every online node hourly, and when the bridges or nodes in use change. Other
+ * Lists the bridges of every online node hourly, and when the bridges or nodes in use change. Other
  * scans ask only the nodes that lack a bridge, so that the warning ends soon after the bridge is applied.
  */
-export function createBridgeCheck() {
-  const checks = new Map<string, { at: number; inputs: string; facts: BridgeFacts }>();
-  return async (scan: RecordedScan, served: readonly ServedTemplate[], earlier: readonly ScanFinding[]) => {
-    const { clusterId, at, templates } = scan.observation;
-    const uses = listBridgeUses(served, templates);
-    if (uses.length === 0) return [];
-    const nodes = listOnlineNodes(scan.observation);
-    const inputs = digest([nodes, [...new Set(uses.map(({ node, bridge }) => `${node} ${bridge}`))].sort()]);
-    const last = checks.get(clusterId);
-    if (last?.inputs === inputs && isFresh(clusterFacts.bridges, last.at, at))
-      if (!(await hasGainedBridge(scan, uses, last.facts)))
-        return findMissingBridges(uses, last.facts, earlier);
-    const facts = await readBridgeFacts(
-      scan,
-      nodes,
-      uses.map(({ bridge }) => bridge),
-    );
-    checks.set(clusterId, { at, inputs, facts });
-    return findMissingBridges(uses, facts, earlier);
-  };
+export async function checkBridges(
+  scan: RecordedScan,
+  served: readonly ServedTemplate[],
+  earlier: readonly ScanFinding[],
+): Promise<ScanFinding[]> {
+  const { at, templates } = scan.observation;
+  const uses = listBridgeUses(served, templates);
+  if (uses.length === 0) return [];
+  const nodes = listOnlineNodes(scan.observation);
+  const bridges = uses.map(({ bridge }) => bridge);
+  const facts = await scan.reader.bridges.get({
+    at,
+    inputs: digest([nodes, [...new Set(uses.map(({ node, bridge }) => `${node} ${bridge}`))].sort()]),
+    isOutdated: (last) => hasGainedBridge(scan, uses, last),
+    read: () => readBridgeFacts(scan, nodes, bridges),
+  });
+  return findMissingBridges(uses, facts, earlier);
 }
 
 /** Returns whether an online node that lacked a needed bridge, or could not be read, has created or applied a bridge. */

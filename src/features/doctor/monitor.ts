@@ -1,17 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Cause } from '../../domain/reason.ts';
 import { facts, isFresh } from '../../inventory/scan/freshness.ts';
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
 import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import { findNodeExclusion, type ReplicationPolicy, type ServedTemplate } from '../placements/index.ts';
 import type { RecordedScan } from '../replication/index.ts';
 import { createAccessCheck, type AccessSources } from './access-monitor.ts';
-import { createBridgeCheck } from './bridge-monitor.ts';
+import { checkBridges } from './bridge-monitor.ts';
 import { findMissingPasswordPrivileges, listComparedVmids, listUnreadPasswords } from './checks/passwords.ts';
 import { readGrant } from './checks/privileges.ts';
 import { findLowStorages, findMissingFeaturePrivileges, type FeatureUse } from './checks/readiness.ts';
 import { parseScanFindings, type ScanFinding } from './scan-findings.ts';
-import { createSnippetCheck } from './snippet-monitor.ts';
+import { checkSnippets } from './snippet-monitor.ts';
 
 /**
  * Creates a scan listener that stores the findings about low storages, missing privileges, bridges and snippets, and who
@@ -27,8 +26,6 @@ export function createReadinessMonitor(
 ): (scan: RecordedScan) => Promise<void> {
   const checkedAt = new Map<string, number>();
   const checkAccess = createAccessCheck(sources);
-  const checkBridges = createBridgeCheck();
-  const checkSnippets = createSnippetCheck();
   return async (scan) => {
     const { store, client, observation } = scan;
     const { clusterId: id, at, nodes, templates } = observation;
@@ -74,8 +71,8 @@ async function checkPrivileges(
   { use, pool }: { use: FeatureUse; pool?: string },
   known: readonly ScanFinding[],
 ): Promise<ScanFinding[]> {
-  const { client, signal } = scan;
-  const held = await getPermissions(client, { signal });
+  const { client, reader, observation, signal } = scan;
+  const held = await reader.readOwnPermissions(observation, signal);
   const missing = [
     ...findMissingFeaturePrivileges(use, held, pool),
     ...findMissingPasswordPrivileges(await readUncomparedPasswords(scan), held),

@@ -200,6 +200,7 @@ export interface PlannerResult {
 export interface RecordedScan extends Pick<PlannerContext, 'client'> {
   /** The database. Use `transaction` for writes, so that they fail if a newer scan has been recorded. */
   store: Store;
+  reader: EngineCluster['reader'];
   observation: ClusterObservation;
   signal?: AbortSignal;
 }

@@ -96,7 +96,7 @@ export async function recordEverywhere(options: ScanOptions, proven: ProvenScan)
     await features.runStage({ stage: 'records', clusterId: cluster.id, signal }, () =>
       unlessScanSuperseded(getGuardedStore(options), observation, async (store) => {
         for (const listener of features.listeners)
-          await listener({ store, client: cluster.client, observation, signal });
+          await listener({ store, client: cluster.client, reader: cluster.reader, observation, signal });
       }),
     );
   return summary;

@@ -1,11 +1,13 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import type { ClusterFacts } from '../cluster-facts.ts';
+import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
+import type { BridgeFacts, ClusterFacts } from '../cluster-facts.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { countGuests, readSizes } from '../storage-sizes.ts';
 import { addAccess, renewAccess } from './access.ts';
 import { createTemplateCache, noteEvent, type EventScope } from './cache.ts';
 import { confirmObservation, type ConfirmOptions } from './confirmation.ts';
-import type { ClusterEvent } from './freshness.ts';
+import { facts as freshness, type ClusterEvent } from './freshness.ts';
+import { KeptReading } from './kept-reading.ts';
 import { observeCluster, type ObserveOptions } from './scanner.ts';
 import { haveVolumesChanged } from './volume-changes.ts';
 import { detectChange } from './watch.ts';
@@ -21,6 +23,8 @@ export type ReadOptions = Omit<ObserveOptions, 'client' | 'clusterId' | 'cache' 
 export class ClusterReader {
   readonly #client: ProxmoxClient;
   readonly #cache = createTemplateCache();
+  readonly bridges = new KeptReading<BridgeFacts>(freshness.bridges);
+  readonly snippets = new KeptReading<ClusterFacts['files']>(freshness.bridges);
 
   constructor(client: ProxmoxClient) {
     this.#client = client;
@@ -106,6 +110,11 @@ export class ClusterReader {
   async addGuestAccess(facts: ClusterFacts, signal?: AbortSignal): Promise<ClusterFacts> {
     const access = await renewAccess({ client: this.#client, cache: this.#cache, signal }, facts.permissions);
     return { ...facts, access: access?.guests ?? 'unavailable' };
+  }
+
+  /** Returns the permissions of Template Hub's own account, as of a scan or later. */
+  async readOwnPermissions({ access }: ClusterObservation, signal?: AbortSignal): Promise<Permissions> {
+    return access && !access.isStale ? access.permissions : getPermissions(this.#client, { signal });
   }
 
   /** See `readSizes`. */
