@@ -2,6 +2,7 @@
  * A scan and its parts: reading the state from Proxmox, verifying which templates are copies, and recording the
  * result.
  */
+import { whereRole } from '../../domain/template-role.ts';
 import type { ProvenScan } from '../../inventory/early-stop.ts';
 import { misplacedCodes } from '../../inventory/exposure.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
@@ -72,7 +73,11 @@ async function readCluster(
 ): Promise<ClusterObservation> {
   const { prisma } = context.store;
   const known = await readTrackedTemplates(prisma, await readClusterKey(context, id));
-  return reader.observe({ ...options, known, trust: await readTrustRule(prisma, id) });
+  const originals = await prisma.template.findMany({
+    where: { clusterId: id, ...whereRole.original },
+    select: { vmid: true, name: true, state: true, missingSince: true, comparedSettings: true },
+  });
+  return reader.observe({ ...options, known, originals, trust: await readTrustRule(prisma, id) });
 }
 
 /** Returns the store through which a scan writes. */

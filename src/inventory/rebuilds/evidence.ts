@@ -20,7 +20,9 @@ import { isWaitingSince } from '../waiting-period.ts';
 import { findAffected, findOmittedPool, type Predecessor } from './omitted-pool.ts';
 import { getInheritedPool, parsePoolClaim, type PoolClaim } from './pool-claim.ts';
 import {
+  listAwaitedOriginals,
   listCandidates,
+  listOriginalsAtRisk,
   noteBystanders,
   parseRebuildGuests,
   toRebuildGuest,
@@ -66,21 +68,20 @@ export async function addRebuilds(
   return { ...observation, templates, rebuildGuests: await findRebuildGuests(scan) };
 }
 
-/** An older original can take the name only from one that has a namesake, here or in the target of a link. */
 async function findRebuildGuests(scan: Scan): Promise<Map<number, RebuildGuests>> {
   const { observation, templates, originals } = scan;
-  const { at, gone, guests } = observation;
-  const byName = Map.groupBy(originals.values(), ({ name }) => name);
+  const { at, guests } = observation;
+  const rows = [...originals.values()];
+  const atRisk = new Set(listOriginalsAtRisk(rows, observation));
+  const awaited = new Set(listAwaitedOriginals(rows, observation));
   const records = new Map<number, RebuildGuests>();
-  for (const row of originals.values()) {
-    const { vmid, name, state } = row;
-    const hasNamesake = byName.get(name)?.some((other) => other !== row && templates.has(other.vmid));
+  for (const row of rows) {
+    const { vmid, name } = row;
     const recorded = parseRebuildGuests(row.rebuildGuests);
     const original = { vmid, name, kind: fromRowKind(row.kind), recorded };
     const missingSince = row.missingSince?.getTime() ?? at;
-    const isAtRisk = hasNamesake || row.comparedSettings !== null;
-    if (templates.has(vmid)) records.set(vmid, noteBystanders(original, isAtRisk ? guests : []));
-    else if (isAtRisk && (state === 'MISSING' || gone.includes(vmid)) && isWaitingSince(missingSince, at)) {
+    if (templates.has(vmid)) records.set(vmid, noteBystanders(original, atRisk.has(row) ? guests : []));
+    else if (awaited.has(row)) {
       const { unrelated, candidates } = listCandidates(original, guests);
       const guest = await findTrustedGuest(candidates, original, scan);
       records.set(vmid, { unrelated, awaited: guest && toRebuildGuest(guest, recorded, at - missingSince) });

@@ -5,6 +5,8 @@
 import { z } from 'zod';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { isIncompleteName } from '../lineage/incomplete-name.ts';
+import type { TemplateRow } from '../template-rows.ts';
+import { isWaitingSince } from '../waiting-period.ts';
 
 /** A script that deletes the original has created the next guest by then. Someone who rolls back has not. */
 const promptMs = 2 * 60_000;
@@ -37,6 +39,40 @@ export function formatRebuildGuests(guests: RebuildGuests): string | null {
 
 /** A guest with the name `own-<vmid>` is no rebuild. Renaming is the only way to say so that needs no deletion. */
 export const unrelatedPrefix = 'own';
+
+export type AwaitableOriginal = Pick<
+  TemplateRow,
+  'vmid' | 'name' | 'state' | 'missingSince' | 'comparedSettings'
+>;
+
+interface Scan {
+  readonly at: number;
+  readonly gone: readonly number[];
+  readonly templates: readonly { readonly vmid: number }[];
+}
+
+/** An older original can take the name only from one that has a namesake, here or in the target of a link. */
+export function listOriginalsAtRisk<Row extends AwaitableOriginal>(
+  rows: readonly Row[],
+  { templates }: Scan,
+): Row[] {
+  const existing = new Set(templates.map(({ vmid }) => vmid));
+  const byName = Map.groupBy(rows, ({ name }) => name);
+  return rows.filter(
+    (row) =>
+      row.comparedSettings !== null ||
+      byName.get(row.name)?.some((other) => other !== row && existing.has(other.vmid)),
+  );
+}
+
+/** Lists the originals at risk that were deleted within the waiting period, and whose VMID no template has. */
+export function listAwaitedOriginals<Row extends AwaitableOriginal>(rows: readonly Row[], scan: Scan): Row[] {
+  const { at, gone, templates } = scan;
+  return listOriginalsAtRisk(rows, scan)
+    .filter(({ vmid, state }) => state === 'MISSING' || gone.includes(vmid))
+    .filter(({ missingSince }) => isWaitingSince(missingSince ?? at, at))
+    .filter(({ vmid }) => !templates.some((template) => template.vmid === vmid));
+}
 
 interface Guest extends GuestAddress {
   readonly name?: string;

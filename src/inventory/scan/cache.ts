@@ -24,8 +24,10 @@ export interface ScanSummary {
    * update (`pvestatd` in pve-manager).
    */
   vmids: number[];
-  /** See `ClusterObservation.gone`. */
+  /** The VMIDs in `ClusterObservation.gone`, and those of the originals whose rebuild is awaited. */
   gone: number[];
+  /** The names of the originals whose rebuild is awaited (see `listAwaitedOriginals`). */
+  awaitedNames: string[];
   /** The originals that the scan could read, with the digests of their configurations. */
   originals: (Pick<GuestResource, 'kind' | 'node' | 'vmid'> & { digest: string })[];
   /**

@@ -13,6 +13,7 @@ import type {
   ObservedTemplate,
   TemplateDetails,
 } from '../observation.ts';
+import type { AwaitableOriginal } from '../rebuilds/unconverted.ts';
 import { readStamp } from '../stamps/stamp.ts';
 import { hasOtherUsage } from '../stamps/volumes.ts';
 import type { TemplateRow } from '../template-rows.ts';
@@ -60,6 +61,8 @@ export interface ObserveOptions {
   client: ProxmoxClient;
   clusterId: string;
   known: readonly TrackedTemplate[];
+  /** The recorded originals, including deleted ones, whose rebuilds the poll looks for. */
+  originals?: readonly AwaitableOriginal[];
   /** The cluster's template cache, which is reused across scans. */
   cache: TemplateCache;
   clock: Clock;
@@ -107,7 +110,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
       if (!('guestReads' in result)) return reportUnreachable(result.failure);
       const checked = await checkTemplateVolumes(assembleObservation(result), options);
       const observation = await addStampReadings(checked, options);
-      cache.lastScan = summarizeScan(result.resources, observation);
+      cache.lastScan = summarizeScan(result.resources, observation, options.originals);
       const withLocks = await checkLocks(await addIsos(observation, options), options);
       return { ...(await checkStoragePlugins(withLocks, options)), trust: options.trust };
     } finally {

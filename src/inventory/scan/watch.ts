@@ -10,6 +10,7 @@ import { isIncompleteName } from '../lineage/incomplete-name.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import type { ClusterObservation } from '../observation.ts';
 import { isLifecycleChange } from '../proof/lifecycle.ts';
+import { listAwaitedOriginals, type AwaitableOriginal } from '../rebuilds/unconverted.ts';
 import { fingerprintRow, noteEvent, type ScanSummary, type TemplateCache } from './cache.ts';
 import { listNewTasks } from './new-tasks.ts';
 
@@ -18,15 +19,18 @@ import { listNewTasks } from './new-tasks.ts';
  * templates, and the guests that Template Hub is still working on.
  *
  * @param gone - The VMIDs of lost originals. Any guest that takes one of them counts, because it may be their rebuild.
+ * @param awaitedNames - Any guest with one of these names counts for the same reason.
  */
 export function fingerprintResources(
   { guests, nodes, storages }: ClusterResources,
   gone: readonly number[] = [],
+  awaitedNames: readonly (string | undefined)[] = [],
 ): string {
   const templates = guests
     .filter(
-      ({ vmid, template, name }) => (template === true || gone.includes(vmid)) && !isIncompleteName(name),
+      ({ vmid, template, name }) => template === true || gone.includes(vmid) || awaitedNames.includes(name),
     )
+    .filter(({ name }) => !isIncompleteName(name))
     .toSorted((a, b) => a.vmid - b.vmid);
   return digest([
     templates.map((row) => [row.vmid, row.template, row.pool ?? '', fingerprintRow(row)]),
@@ -38,8 +42,13 @@ export function fingerprintResources(
 /** Summarizes a scan for the comparison in `detectChange`. */
 export function summarizeScan(
   resources: ClusterResources,
-  { templates, gone }: ClusterObservation,
+  observation: ClusterObservation,
+  recorded: readonly AwaitableOriginal[] = [],
 ): ScanSummary {
+  const { templates } = observation;
+  const awaited = listAwaitedOriginals(recorded, observation);
+  const gone = [...observation.gone, ...awaited.map(({ vmid }) => vmid)];
+  const awaitedNames = awaited.map(({ name }) => name);
   const copies = new Set(templates.flatMap(({ vmid, details }) => (marksCopy(details?.marker) ? vmid : [])));
   const originals = templates.flatMap(({ kind, node, vmid, isRead, details }) =>
     isRead && details && !copies.has(vmid) ? { kind, node, vmid, digest: details.digest } : [],
@@ -48,8 +57,9 @@ export function summarizeScan(
   const candidates = new Set([...listed, ...templates].map(({ vmid }) => vmid));
   const rows = resources.guests.length + resources.nodes.length + resources.storages.length;
   return {
-    resources: fingerprintResources(resources, gone),
+    resources: fingerprintResources(resources, gone, awaitedNames),
     gone,
+    awaitedNames,
     rows,
     vmids: templates.map(({ vmid }) => vmid),
     originals,
@@ -81,9 +91,10 @@ export async function detectChange(
   client: ProxmoxClient,
   { cache, pollIndex, signal }: { cache: TemplateCache; pollIndex: number; signal?: AbortSignal },
 ): Promise<boolean> {
-  const { vmids = [], gone = [], unchangedDigest: knownDigest } = cache.lastScan ?? {};
+  const { vmids = [], gone = [], awaitedNames, unchangedDigest: knownDigest } = cache.lastScan ?? {};
   const list = await pollTemplateResources(client, {
     vmids: new Set([...vmids, ...gone]),
+    guestNames: awaitedNames,
     knownDigest,
     signal,
   });
@@ -107,7 +118,7 @@ export async function detectChange(
 function differsFromScan(resources: ClusterResources, last: ScanSummary): boolean {
   const listed = new Set(resources.guests.map(({ vmid }) => vmid));
   return (
-    fingerprintResources(resources, last.gone) !== last.resources ||
+    fingerprintResources(resources, last.gone, last.awaitedNames) !== last.resources ||
     last.vmids.some((vmid) => !listed.has(vmid))
   );
 }

@@ -133,15 +133,22 @@ export function listTemplateResources(
 /**
  * Works like `listTemplateResources`, and adds a digest of the response without its usage figures and content types.
  * If that is `knownDigest`, nothing is validated and `resources` is undefined.
+ *
+ * @param options.guestNames - Also includes the guests that have one of these names.
  */
 export async function pollTemplateResources(
   client: ProxmoxClient,
-  { vmids, knownDigest, ...options }: CallOptions & { vmids: ReadonlySet<number>; knownDigest?: string },
+  {
+    vmids,
+    guestNames,
+    knownDigest,
+    ...options
+  }: CallOptions & { vmids: ReadonlySet<number>; guestNames?: readonly string[]; knownDigest?: string },
 ): Promise<{ digest?: string; resources?: ClusterResources }> {
   let found: string | undefined;
   const isKnown = () => found !== undefined && found === knownDigest;
   const response = z.preprocess((all) => {
-    const rows = selectTemplateRows(all, vmids);
+    const rows = selectTemplateRows(all, vmids, guestNames);
     found = Array.isArray(rows) ? digest(rows.map(formatSteadyValues).sort()) : undefined;
     return isKnown() ? [] : rows;
   }, resourcesResponse);
@@ -149,9 +156,14 @@ export async function pollTemplateResources(
   return { digest: found, resources: isKnown() ? undefined : resources };
 }
 
-function selectTemplateRows(rows: unknown, vmids: ReadonlySet<number>): unknown {
+function selectTemplateRows(
+  rows: unknown,
+  vmids: ReadonlySet<number>,
+  guestNames: readonly unknown[] = [],
+): unknown {
   const isNeeded = (found: unknown) => {
     if (typeof found !== 'object' || found === null || !('vmid' in found)) return true;
+    if ('name' in found && guestNames.includes(found.name)) return true;
     // `template` is 0 or 1, as a number or a string.
     return vmids.has(Number(found.vmid)) || ('template' in found && Number(found.template) !== 0);
   };

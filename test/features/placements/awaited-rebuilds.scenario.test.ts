@@ -91,3 +91,15 @@ test("a rollback is immediate beside an earlier guest and a tenant's, and outlas
   expect(await site.lookUp()).toEqual(everywhere('old'));
   expect(site.listNamed()).toEqual(['old', 'old']);
 });
+
+test('the poll finds a guest that gets the name under another VMID a minute after the deletion', async () => {
+  const site = await open();
+  await site.hub.mutate('scanCluster', { clusterId: 'lab' });
+  await site.delete(301);
+  await site.hub.wait(60_000);
+  expect(site.listNamed()).toEqual(['old', 'old']);
+  await site.make(302, 'installing', unconverted);
+  await site.hub.wait(60_000);
+  expect(await site.lookUp()).toEqual(everywhere(null));
+  expect(site.listNamed()).toEqual(['current', 'current']);
+});
