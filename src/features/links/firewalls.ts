@@ -41,19 +41,21 @@ export async function checkPlanFirewalls(
   const check = createFirewallCheck(getClient(context, input.link.to), signal);
   const checkAll = async ({ clusterId, templates }: ClusterObservation, vmids: Set<number | undefined>) => {
     const reasons = new Map<number, FirewallReason>();
+    const unread = new Set<number>();
     for (const { kind, node, vmid, details } of templates) {
       if (!vmids.has(vmid) || details?.inheritance?.values['firewall'] === emptyDigest) continue;
-      const reason = await ignoreProxmoxError(check(getClient(context, clusterId), { kind, node, vmid }));
-      if (reason) reasons.set(vmid, reason);
+      const checking = check(getClient(context, clusterId), { kind, node, vmid });
+      const result = await ignoreProxmoxError(checking.then((reason) => ({ reason })));
+      if (!result) unread.add(vmid);
+      else if (result.reason) reasons.set(vmid, result.reason);
     }
-    return reasons;
+    return { reasons, unread };
   };
-  const originals = new Set(draft.steps.map(({ sourceVmid }) => sourceVmid));
-  const copies = new Set(draft.lines.map(({ vmid, replacesVmid }) => replacesVmid ?? vmid));
-  return {
-    originals: await checkAll(input.source.observation, originals),
-    copies: await checkAll(input.target.observation, copies),
-  };
+  const originalVmids = new Set(draft.steps.map(({ sourceVmid }) => sourceVmid));
+  const copyVmids = new Set(draft.lines.map(({ vmid, replacesVmid }) => replacesVmid ?? vmid));
+  const originals = await checkAll(input.source.observation, originalVmids);
+  const copies = await checkAll(input.target.observation, copyVmids);
+  return { originals: originals.reasons, copies: copies.reasons, unreadCopies: copies.unread };
 }
 
 async function readDatacenterFirewall(

@@ -154,6 +154,7 @@ async function loadPlanInput(
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     failures: evaluation && listFailures(evaluation),
+    storedFindings: evaluation?.blockers.filter(({ linkTo }) => linkTo === link.to),
     request,
     postponed: options.postponed,
   };

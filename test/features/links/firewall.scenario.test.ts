@@ -1,10 +1,11 @@
 /** Proxmox skips a rule that names an unknown IP set or alias, and treats an unknown security group as empty. */
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { openFollowedCluster, minute } from '../../app/support/followed-cluster.ts';
 import { buildTemplate, token } from '../../campaigns/fault/sweep/world.ts';
 import { labToEdge, openScenario } from '../../support/environment/scenario.ts';
 import { adviceSchema } from '../../support/remedies.ts';
 import { listAdviceDefects } from '../../workflows/support/advice.ts';
+import { openNamesakeSite } from '../placements/support/namesake-site.ts';
 
 const firewall = {
   options: { enable: 1 },
@@ -90,4 +91,31 @@ test('a transfer does not clone if an object is deleted after the plan', async (
   await cluster.wait(4 * minute);
   expect(cluster.requests.filter(({ path }) => /\/700\d\/clone$/.test(path))).toHaveLength(1);
   expect(new Set(await cluster.readWarnings())).toEqual(new Set(['FIREWALL_OBJECT_MISSING']));
+});
+
+test("the warning about a copy lasts while the copy's node is off", async () => {
+  const site = await openNamesakeSite({ moreEdgeNodes: ['edge2', 'edge3'] });
+  onTestFinished(() => site.hub.close());
+  const { simulator } = site;
+  const scan = () => site.hub.mutate('scanCluster', { clusterId: 'edge' });
+  await simulator.control({ do: 'set-firewall', cluster: 'edge', firewall: objects });
+  await site.make(300, 'image', { firewall });
+  await site.settle();
+  const { vmid = 0 } =
+    site.listGuests().find(({ node, image }) => node === 'edge1' && image === 'image') ?? {};
+  await simulator.control({ do: 'move-guest', cluster: 'edge', vmid, node: 'edge2' });
+  await simulator.control({ do: 'set-firewall', cluster: 'edge', firewall: {} });
+  await site.settle(1);
+  const warning = await site.findProblem('FIREWALL_OBJECT_MISSING');
+  expect(warning).toMatchObject({ severity: 'WARNING', message: naming });
+
+  await simulator.control({ do: 'fault-on', cluster: 'edge', fault: { kind: 'node-off', node: 'edge2' } });
+  await site.settle();
+  await scan();
+  expect(await site.findProblem('FIREWALL_OBJECT_MISSING')).toEqual(warning);
+
+  await simulator.control({ do: 'fault-off', cluster: 'edge', kind: 'node-off' });
+  await simulator.control({ do: 'set-firewall', cluster: 'edge', firewall: objects });
+  await site.settle();
+  expect(await site.findProblem('FIREWALL_OBJECT_MISSING')).toBeUndefined();
 });

@@ -44,29 +44,31 @@ export function listLinkFindings(
   isStarting: boolean,
 ): FoundBlocker[] {
   if (blocker) return isRecorded(blocker) ? [] : [toLinkFinding(linkTo, blocker)];
-  return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
-    const report = (kind: FoundBlocker['kind'], { code, message, cause }: Reason) => ({
-      subject: 'link' as const,
-      kind,
-      code,
-      cause,
-      message: `${sourceName} (${vmid}) to ${linkTo}: ${message}`,
-      vmid,
-      linkTo,
-    });
-    const findings = listWarningsToStore(warnings).map((warning) => report('DEGRADED', warning));
-    const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
-    if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED' && !isRecorded(reason))
-      findings.push(report(reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED', reason));
-    if (bytes !== undefined && !isStarting)
-      findings.push(
-        report('PENDING', {
-          code: 'TRANSFER_SCHEDULED',
-          message: `The transfer will start in ${schedule ? "the next run that the link's schedule allows" : 'a later run'}`,
-        }),
-      );
-    return findings;
-  });
+  return lines.flatMap(
+    ({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes, keptFindings = [] }) => {
+      const report = (kind: FoundBlocker['kind'], { code, message, cause }: Reason) => ({
+        subject: 'link' as const,
+        kind,
+        code,
+        cause,
+        message: `${sourceName} (${vmid}) to ${linkTo}: ${message}`,
+        vmid,
+        linkTo,
+      });
+      const findings = listWarningsToStore(warnings).map((warning) => report('DEGRADED', warning));
+      const isExcluded = status === 'EXCLUDED' || (status === 'OUTDATED' && withheldCodes.has(reason?.code));
+      if (reason && !isExcluded && reason.code !== 'NOT_REQUESTED' && !isRecorded(reason))
+        findings.push(report(reason.code === 'PREVIOUSLY_REJECTED' ? 'FAILED' : 'BLOCKED', reason));
+      if (bytes !== undefined && !isStarting)
+        findings.push(
+          report('PENDING', {
+            code: 'TRANSFER_SCHEDULED',
+            message: `The transfer will start in ${schedule ? "the next run that the link's schedule allows" : 'a later run'}`,
+          }),
+        );
+      return [...findings, ...keptFindings];
+    },
+  );
 }
 
 /** Reports an error that blocks a whole link. */

@@ -64,11 +64,24 @@ export function planLink(input: LinkPlanInput): LinkPlan {
   };
 }
 
-/** Warns about the firewall of a line's existing copy, unless the line already says the same about its replacement. */
-function addFirewallWarning(line: LinkPlacement, { firewalls }: LinkPlanInput): LinkPlacement {
-  const warning = firewalls?.copies.get(line.replacesVmid ?? line.vmid ?? 0);
-  if (!warning || [line.reason, ...line.warnings].some((other) => other?.code === warning.code)) return line;
-  return { ...line, warnings: [...line.warnings, warning] };
+/**
+ * Warns about the firewall of a line's existing copy, unless the line already says the same about its replacement. If
+ * the copy cannot be read, its stored warning stays.
+ */
+function addFirewallWarning(
+  line: LinkPlacement,
+  { firewalls, storedFindings = [] }: LinkPlanInput,
+): LinkPlacement {
+  const copyVmid = line.replacesVmid ?? line.vmid ?? 0;
+  const isNew = ({ code }: Reason) => ![line.reason, ...line.warnings].some((other) => other?.code === code);
+  if (firewalls?.unreadCopies.has(copyVmid)) {
+    const keptFindings = storedFindings
+      .filter(({ vmid, kind }) => vmid === line.sourceVmid && kind === 'DEGRADED')
+      .filter(({ code }) => code === 'FIREWALL_OBJECT_MISSING' || code === 'FIREWALL_NOT_CHECKED');
+    return { ...line, keptFindings: keptFindings.filter(isNew) };
+  }
+  const warning = firewalls?.copies.get(copyVmid);
+  return warning && isNew(warning) ? { ...line, warnings: [...line.warnings, warning] } : line;
 }
 
 function evaluateSide({ stored, observation, policy }: LinkSide): TransferContext['source'] {

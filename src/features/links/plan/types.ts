@@ -5,7 +5,12 @@ import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { AccountAccess, Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlacementStatus, AttemptInputs, ReplicationPolicy } from '../../placements/index.ts';
+import type {
+  PlacementStatus,
+  AttemptInputs,
+  FoundBlocker,
+  ReplicationPolicy,
+} from '../../placements/index.ts';
 import type { PlanInput, StoredCluster } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 import type { FirewallReason } from './firewall.ts';
@@ -44,7 +49,12 @@ export interface LinkPlanInput extends Pick<PlanInput, 'failures' | 'request' | 
     claimed: ReadonlySet<number>;
   };
   /** What the target's firewall lacks for the originals that are about to be transferred, and for link copies, by VMID. */
-  firewalls?: Record<'originals' | 'copies', ReadonlyMap<number, FirewallReason>>;
+  firewalls?: Record<'originals' | 'copies', ReadonlyMap<number, FirewallReason>> & {
+    /** The link copies whose own firewall could not be read. */
+    unreadCopies: ReadonlySet<number>;
+  };
+  /** What the link's previous plan has found. */
+  storedFindings?: readonly FoundBlocker[];
   /** Cleanup instructions, one for each guest that a failed transfer left in the target cluster. */
   leftovers?: readonly string[];
   /** VMIDs of the originals with a transfer in progress. */
@@ -63,6 +73,8 @@ export interface LinkPlacement {
   node?: string;
   reason?: Reason;
   warnings: Reason[];
+  /** The stored findings that this plan could not check again. */
+  keptFindings?: readonly FoundBlocker[];
   /** Bytes to transfer. Set only if a transfer is planned. */
   bytes?: number;
 }
