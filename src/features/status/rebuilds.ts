@@ -69,14 +69,19 @@ const readOmittedPools: ProblemSource = async (store, clusterIds, clock) => {
   return rows.flatMap((row) => {
     const { inherited, affected } = parsePoolClaim(row.poolClaim) ?? {};
     if (!inherited || !affected) return [];
-    const command = `pveum pool modify ${quoteShell(inherited.pool)} --vms ${row.vmid}`;
+    // A replica that stayed outside the pool would be copied again.
+    const replicas = (clusters.find(({ id }) => id === row.clusterId)?.currentReplicas ?? [])
+      .filter(({ sourceVmid, pool }) => sourceVmid === row.vmid && pool === null)
+      .map(({ vmid }) => vmid);
+    const command = `pveum pool modify ${quoteShell(inherited.pool)} --vms ${[row.vmid, ...replicas].join(',')}`;
+    const guests = replicas.length > 0 ? `${row.vmid} and its replicas` : row.vmid;
     return createProblem(row, {
       kind: 'DEGRADED',
       code: 'POOL_OMITTED',
       subject: 'templates',
       title: 'Rebuild is not in its pool',
       summary: `${formatGuest(row)} replaces a template of pool ${inherited.pool}, but is in no pool, so ${affected.account} ${affected.effect} access`,
-      remedies: [createRemedy(`Put ${row.vmid} into pool ${inherited.pool}`, shellStep(null, command))],
+      remedies: [createRemedy(`Put ${guests} into pool ${inherited.pool}`, shellStep(null, command))],
     });
   });
 };
