@@ -6,6 +6,8 @@ export interface SelectableTemplate {
   name: string;
   tags: readonly string[];
   pool?: string;
+  /** The pool that a rebuild without a pool counts as a member of. */
+  inheritedPool?: string;
 }
 
 /** Names, tags and pools are glob patterns. An empty selector matches nothing. */
@@ -19,7 +21,7 @@ interface TemplateSelector {
 /** Returns whether the template matches any criterion of the selector. */
 export function matchesSelector(
   selector: TemplateSelector,
-  { vmid, name, tags, pool }: SelectableTemplate,
+  { vmid, name, tags, inheritedPool, pool = inheritedPool }: SelectableTemplate,
 ): boolean {
   return (
     selector.vmids.includes(vmid) ||

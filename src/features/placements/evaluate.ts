@@ -34,7 +34,7 @@ import {
   type RequiredOriginal,
 } from './requirements.ts';
 import { findFailure, type FailedAttempt } from './retries.ts';
-import { groupSameNames } from './same-names.ts';
+import { groupSameNames, toSelectable } from './same-names.ts';
 import { isInScope, listNamedVmids } from './scope.ts';
 import { findYieldingCopies, groupNamesakes, listBaseReplicas, type SharedName } from './shared-names.ts';
 import type {
@@ -412,10 +412,6 @@ function evaluateOriginals(
       transfersTo: listTransferTargets(ownSteps),
     };
   });
-}
-
-function toSelectable<Row extends SnapshotTemplate>({ tags, pool, ...row }: Row) {
-  return { ...row, tags: splitNames(tags), pool: pool ?? undefined };
 }
 
 /** Returns each version with its family, by version ID. */

@@ -6,11 +6,11 @@
 import { getTemplateRole } from '../../domain/template-role.ts';
 import { isSelectedByLink } from '../../domain/template-selector.ts';
 import { matchesAnyGlob } from '../../lib/glob.ts';
-import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import { isOverdue } from './due-work.ts';
 import type { ClusterEvaluation, EvaluatedOriginal } from './evaluate.ts';
 import { isJustDeleted, type NameUse } from './name-uses.ts';
 import { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
+import { toSelectable } from './same-names.ts';
 import type { Catalog, SnapshotLink } from './snapshot.ts';
 
 /** A link with the evaluations of its clusters. */
@@ -25,7 +25,7 @@ type Target = Pick<ClusterEvaluation, 'policy' | 'nameUses'> & { nodes: readonly
 
 /** Returns whether a link's `templates` setting selects an original. */
 export function isSelected({ templates }: SnapshotLink, row: EvaluatedOriginal): boolean {
-  return isSelectedByLink(templates, { ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined });
+  return isSelectedByLink(templates, toSelectable(row));
 }
 
 /**

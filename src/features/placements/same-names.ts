@@ -2,7 +2,12 @@
 
 import type { Integrity } from '../../../prisma/types.ts';
 import type { SelectableTemplate } from '../../domain/template-selector.ts';
-import { getHomePool, toCandidateFacts, type TemplateProfile } from '../../inventory/lineage/profile.ts';
+import {
+  getHomePool,
+  getOwnInheritedPool,
+  toCandidateFacts,
+  type TemplateProfile,
+} from '../../inventory/lineage/profile.ts';
 import { findStandInBlocker, type StandInCandidate } from '../../inventory/lineage/successors.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Standing } from './current-original.ts';
@@ -45,17 +50,22 @@ export function canStandIn(
 }
 
 /** Describes a recorded original or link copy for `findStandInBlocker`, under the policy of its cluster. */
-export function toCandidate(
-  { profile, integrity, vmid, name, tags, pool }: SnapshotTemplate & Pick<ProfiledOriginal, 'profile'>,
-  policy: ReplicationPolicy,
-): StandInCandidate {
-  const isSelected = isSelectedTemplate(policy, {
-    vmid,
-    name,
+export function toCandidate(row: ProfiledRow, policy: ReplicationPolicy): StandInCandidate {
+  const isSelected = isSelectedTemplate(policy, toSelectable(row));
+  return { ...row.profile, ...toCandidateFacts(row.integrity), isSelected };
+}
+
+type ProfiledRow = SnapshotTemplate & Pick<ProfiledOriginal, 'profile'>;
+
+/** Gives a recorded original or link copy the fields that selectors match. */
+export function toSelectable<Row extends ProfiledRow>(row: Row) {
+  const { tags, pool, ...others } = row;
+  return {
+    ...others,
     tags: splitNames(tags),
     pool: pool ?? undefined,
-  });
-  return { ...profile, ...toCandidateFacts(integrity), isSelected };
+    inheritedPool: getOwnInheritedPool(row.profile),
+  };
 }
 
 /**

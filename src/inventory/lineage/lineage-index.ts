@@ -1,10 +1,12 @@
 /** The facts from which `lineage.ts` and `orphans.ts` work out where each template came from. */
+import type { SelectableTemplate } from '../../domain/template-selector.ts';
 import type { TrustRule } from '../../domain/trust.ts';
 import type { ObservedAccess, LinkedOriginals, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { passesTrust } from '../trust/verdict.ts';
 import type { RemoteOrigin } from './marker.ts';
 import {
+  getOwnInheritedPool,
   readProfile,
   toCandidateFacts,
   toProfile,
@@ -94,7 +96,7 @@ export interface PolicyRules {
   readonly pool?: string;
   readonly placement?: PlacementRules;
   /** Returns whether the policy replicates an original, at least on request. */
-  isSelected(original: TemplateIdentity): boolean;
+  isSelected(original: SelectableTemplate): boolean;
   /** Returns the name that the policy gives to an original's replica on a node. */
   nameReplica(original: Pick<TemplateIdentity, 'vmid' | 'name'>, node: string): string;
 }
@@ -147,7 +149,11 @@ export function describeCandidate(vmid: number, index: LineageIndex): LocalCandi
     ...profile,
     localVmid: vmid,
     isTrusted: passesTrustRule && (details ? !proof?.problem : recorded.isTrusted),
-    isSelected: policyRules.isSelected({ tags: [], ...template }),
+    isSelected: policyRules.isSelected({
+      tags: [],
+      ...template,
+      inheritedPool: getOwnInheritedPool(profile),
+    }),
     hasMissingDisk: details?.missingDisks
       ? details.missingDisks.length > 0
       : isUnchanged && recorded.hasMissingDisk,

@@ -59,6 +59,11 @@ export function getHomePool({
   return pool ?? inheritedPool;
 }
 
+/** Returns the inherited pool for a selector. A link copy has none, because its profile describes another cluster. */
+export function getOwnInheritedPool({ clusterId, inheritedPool }: TemplateProfile): string | undefined {
+  return clusterId === undefined ? inheritedPool : undefined;
+}
+
 /** Parses a stored profile. */
 export function parseProfile(json: string | null | undefined): TemplateProfile | undefined {
   return json ? profileSchema.parse(JSON.parse(json)) : undefined;

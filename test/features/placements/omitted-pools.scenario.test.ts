@@ -86,3 +86,39 @@ test('a template that has left another pool stays unrelated', async () => {
   await site.settle();
   expect(await site.lookUp()).toEqual(everywhere('old'));
 });
+
+test('the printed command moves the replicas too, so that none is copied again', async () => {
+  const site = await open();
+  await site.grant('anna@pve', '/pool/templates', 'PVETemplateUser');
+  await site.make(301, 'new');
+  await site.settle();
+  const listNew = () => site.listGuests().flatMap(({ vmid, image }) => (image === 'new' ? vmid : []));
+  const before = listNew();
+  const command = (await site.findProblem('POOL_OMITTED'))?.remedies[0]?.steps[0]?.command ?? '';
+  const vmids = /--vms (\S+)/.exec(command)?.[1]?.split(',').map(Number) ?? [];
+  expect(new Set(vmids)).toEqual(new Set(before));
+
+  const old = site.listGuests().flatMap(({ vmid, image }) => (image === 'old' ? vmid : []));
+  await site.setPool('templates', [...old, ...vmids]);
+  await site.settle(1);
+  expect(listNew()).toEqual(before);
+  expect(await site.listWarnings()).toEqual([]);
+});
+
+test('a policy and a link that select the pool select its rebuild', async () => {
+  const templates = { include: { pools: ['templates'] } };
+  const site = await open({ policy: { templates }, linkTemplates: templates, moreEdgeNodes: [] });
+  await site.make(301, 'new');
+  await site.settle();
+  expect(await site.lookUp()).toEqual(everywhere('new'));
+  expect(await site.lookUp('web', 'edge')).toEqual(['new']);
+  expect(await site.listWarnings()).toEqual([]);
+});
+
+test('a policy and a link that exclude the pool exclude its rebuild', async () => {
+  const templates = { exclude: { pools: ['templates'] } };
+  const site = await open({ policy: { templates }, linkTemplates: templates, moreEdgeNodes: [] });
+  await site.make(301, 'new');
+  await site.settle();
+  expect(site.listGuests().filter(({ image }) => image === 'new')).toHaveLength(1);
+});

@@ -291,11 +291,17 @@ function hasGeneration({ observed }: PlanOriginal, generation: string | undefine
 }
 
 function findExclusion(
-  { vmid, name, observed, withdrawal }: PlanOriginal,
+  { vmid, name, observed, profile, withdrawal }: PlanOriginal,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
 ): Reason | undefined {
   const { link, request } = input;
-  const template = { vmid, name, tags: observed?.tags ?? [], pool: observed?.pool };
+  const template = {
+    vmid,
+    name,
+    tags: observed?.tags ?? [],
+    pool: observed?.pool,
+    inheritedPool: profile.inheritedPool,
+  };
   const { include, exclude } = link.templates;
   if (matchesSelector(exclude, template))
     return {

@@ -2,6 +2,7 @@ import { mapName } from '../../../domain/name-map.ts';
 import { isSelectedByLink } from '../../../domain/template-selector.ts';
 import { createStorageMap, findStorageBlockers } from '../../../guests/index.ts';
 import { listOnlineNodes } from '../../../inventory/observation.ts';
+import { getInheritedPool } from '../../../inventory/rebuilds/pool-claim.ts';
 import type { LinkPlan, LinkPlanInput } from './types.ts';
 
 /**
@@ -20,6 +21,10 @@ export function describeMissingStorages(
     lines.flatMap(({ status, sourceVmid }) => (status === 'EXCLUDED' ? [] : sourceVmid)),
   );
   const messages = source.observation.templates
+    .map((template) => ({
+      ...template,
+      inheritedPool: getInheritedPool(template.poolClaim ?? undefined, template.name),
+    }))
     .filter((template) => planned.has(template.vmid) && isSelectedByLink(link.templates, template))
     .flatMap(({ kind, details }) => {
       const disks = details?.disks.filter(({ cdrom, unused }) => !cdrom && !unused) ?? [];

@@ -25,6 +25,8 @@ export interface SiteOptions {
   readonly moreLabNodes?: readonly string[];
   /** The nodes of the cluster `edge` besides edge1. Without this, there is no such cluster and no link. */
   readonly moreEdgeNodes?: readonly string[];
+  /** The link's `templates` setting. By default, it selects all. */
+  readonly linkTemplates?: object;
   /** Whether containers have a network device. Without its MAC address, a rebuild looks like the same guest. */
   readonly hasNetwork?: boolean;
   /** Whether `lab` has only pve1. */
@@ -68,6 +70,7 @@ export async function openNamesakeSite(options: SiteOptions = {}) {
   const simulator = createSimulator({ world, clock, random });
   await options.beforeStart?.(simulator, clock);
   const link = { from: 'lab', to: 'edge', token, templates: { include: { names: ['*'] } } };
+  Object.assign(link, options.linkTemplates && { templates: options.linkTemplates });
   const hub = new Installation({
     ...(!options.hasDefaultPolls && slowPolls),
     proxmox: simulator,
