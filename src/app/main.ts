@@ -308,11 +308,9 @@ function createReloadableServices(
   };
 }
 
-const openWarning =
-  `Authentication is disabled, so local users can read the inventory, and only this user and root can make changes (Linux only). ${firstTokenCaution} Enable authentication with: template-hub token create <name> --role admin`;
+const openWarning = `Authentication is disabled, so local users can read the inventory, and only this user and root can make changes (Linux only). ${firstTokenCaution} Enable authentication with: template-hub token create <name> --role admin`;
 
-const proxyWarning =
-  `TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN. ${firstTokenCaution}`;
+const proxyWarning = `TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "template-hub token create <name> --role admin" or set API_TOKEN. ${firstTokenCaution}`;
 
 /** Exposes the cluster services through getters, because a configuration reload replaces them. */
 function createServices(

@@ -72,6 +72,20 @@ test('the approval of the last copies has the caution', async () => {
   expect(await sheet().innerText()).toContain(caution);
 });
 
+test('the retry of a failed removal of the last copies has the caution', async () => {
+  const fault = { kind: 'refuse', status: 403, reason: 'Permission check failed', method: 'DELETE' } as const;
+  await dashboard.simulator.control({ do: 'fault-on', fault });
+  const request = { clusterId: 'lab', confirm: 'lab', trigger: 'MUTATION' } as const;
+  const vmids = await listReplicas(9001);
+  const removal = await dashboard.hub().replicator?.removeReplicas({ ...request, vmids });
+  await dashboard.hub().jobs?.settled();
+  await dashboard.simulator.control({ do: 'fault-off' });
+  await page.goto(`${dashboard.url}/runs/${removal?.run?.id}`);
+  await press(page, 'Retry');
+  await findDialogButton(page, 'Retry run').click({ trial: true });
+  expect(await sheet().innerText()).toContain(caution);
+});
+
 test('the problem of a deleted original removes six replicas after a typed confirmation', async () => {
   expect(await listReplicas(9001)).toHaveLength(6);
   await page.goto(dashboard.url);

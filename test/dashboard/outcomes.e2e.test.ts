@@ -62,9 +62,17 @@ async function removeRockyReplicas(): Promise<void> {
 describe('an action shows its real outcome', () => {
   test("the server's warning is shown before and after a policy is saved", async () => {
     await go('/clusters/beta?view=policy');
+    const { promise: released, resolve: release } = Promise.withResolvers<void>();
+    await page.route('**/graphql', async (route) => {
+      if (route.request().postData()?.includes('BETA2')) await released;
+      await route.continue();
+    });
     await page.getByLabel('Excluded nodes').fill('BETA2');
-    expect(await page.getByRole('button', { name: 'Save policy' }).isDisabled()).toBe(true);
+    await page.getByRole('button', { name: 'Discard changes' }).waitFor();
+    expect.soft(await page.getByRole('button', { name: 'Save policy' }).isDisabled()).toBe(true);
+    release();
     await page.getByRole('complementary').getByText('did you mean "beta2"?').waitFor();
+    await page.unrouteAll({ behavior: 'wait' });
     await press(page, 'Save policy');
     await toast().getByText('did you mean "beta2"?').waitFor();
     expect(await toast().innerText()).toContain('“Excluded nodes” refers to');

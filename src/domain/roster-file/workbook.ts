@@ -100,7 +100,10 @@ function isBlank({ value, type, formulaResultType }: Cell): boolean {
  *
  * @param sheets - The sheets that are not empty, the selected one first.
  */
-function chooseSheet(sheets: readonly ShownSheet[], selectedName: string | undefined): ShownSheet | undefined {
+function chooseSheet(
+  sheets: readonly ShownSheet[],
+  selectedName: string | undefined,
+): ShownSheet | undefined {
   if (sheets.length <= 1) return sheets[0];
   const findWith = (...headings: readonly (Heading | undefined)[]) =>
     sheets.find(({ cells }) =>

@@ -37,7 +37,11 @@ const nameHeadings = nameParts.union(new Set<Heading>(['name', 'fullName', 'pers
  */
 export function findDoubt(
   headings: readonly string[],
-  { names, textColumns, additions }: Readonly<Record<'names' | 'textColumns' | 'additions', readonly number[]>>,
+  {
+    names,
+    textColumns,
+    additions,
+  }: Readonly<Record<'names' | 'textColumns' | 'additions', readonly number[]>>,
 ): Question | undefined {
   const used = names.map((index) => headings[index] ?? '');
   const unused = textColumns.filter((index) => !names.includes(index));

@@ -44,7 +44,10 @@ export async function setPolicy(
       : [`Replication of ${clusterId} stays paused until you remove "paused: true" from the clusters file`];
   const warnings = [...pauseWarnings, ...listScheduleWarnings(policy)];
   const result = { clusterId, policy: effective, source: 'STORED' } as const;
-  const check = async () => [...warnings, ...(await checkPolicy(engine, cluster, { policy, replaced, dryRun }))];
+  const check = async () => [
+    ...warnings,
+    ...(await checkPolicy(engine, cluster, { policy, replaced, dryRun })),
+  ];
   if (dryRun) {
     const preview = await previewPolicy(engine, cluster, await applyPause(engine, clusterId, effective));
     return { ...result, ...preview, warnings: [...new Set([...(await check()), ...preview.plan.warnings])] };

@@ -253,7 +253,11 @@ export function listPools(client: ProxmoxClient, options?: CallOptions): Promise
 }
 
 /** Returns whether a pool is known not to exist. Without Pool.Audit, the list omits existing pools. */
-export async function isPoolMissing(client: ProxmoxClient, pool: string, signal?: AbortSignal): Promise<boolean> {
+export async function isPoolMissing(
+  client: ProxmoxClient,
+  pool: string,
+  signal?: AbortSignal,
+): Promise<boolean> {
   const held = await readPrivileges(client, [`/pool/${pool}`], signal);
   return held.has(requiredTo.readPools) && !(await listPools(client, { signal })).includes(pool);
 }

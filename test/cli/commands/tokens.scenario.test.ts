@@ -21,7 +21,9 @@ const withToken = (token: string, ...args: string[]) =>
 const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
 it('a server without tokens warns that authentication is disabled', async () => {
-  await server.waitFor(/Authentication is disabled.*every client needs one.*template-hub token create <name> --role admin/);
+  await server.waitFor(
+    /Authentication is disabled.*every client needs one.*template-hub token create <name> --role admin/,
+  );
 });
 
 it('a running server picks up tokens that the CLI creates, rotates or revokes', async () => {

@@ -102,22 +102,29 @@ describe('a workbook', () => {
   it.each([
     ['the selected one of several lists', { '7b': toRows([['Name'], ['Bo']]), '7a': list }, 1],
     ['the selected list behind a cover sheet', { Notes: toRows([['Students'], ['Read me']]), '7a': list }, 1],
-    ['the list with a heading if the selected sheet is empty', { New: '', Notes: toRows([['Read me']]), '7a': list }, 0],
+    [
+      'the list with a heading if the selected sheet is empty',
+      { New: '', Notes: toRows([['Read me']]), '7a': list },
+      0,
+    ],
   ])('gives %s, and names its sheet', async (_sheet, sheets, selected) => {
     const { text, warnings } = await read(buildWorkbook(sheets, { selected }));
     expect(previewRoster(text).students).toEqual([mia]);
     expect(warnings).toEqual([expect.stringContaining('"7a"')]);
   });
 
-  it.each(['Bo Ek', 'Student'])('asks if only another sheet than the selected one with %s has a heading for names', async (top) => {
-    const current = toRows([[top], ['Al Roy']]);
-    await expect(read(buildWorkbook({ Old: list, New: current }, { selected: 1 }))).rejects.toMatchObject({
-      code: 'SHEET_UNCLEAR',
-      message: expect.stringMatching(/To use "New", hide the other sheets. To use "Old", select it/),
-    });
-    const hidden = buildWorkbook({ Old: { rows: list, state: 'hidden' }, New: current }, { selected: 1 });
-    expect((await read(hidden)).text).toContain('Al Roy');
-  });
+  it.each(['Bo Ek', 'Student'])(
+    'asks if only another sheet than the selected one with %s has a heading for names',
+    async (top) => {
+      const current = toRows([[top], ['Al Roy']]);
+      await expect(read(buildWorkbook({ Old: list, New: current }, { selected: 1 }))).rejects.toMatchObject({
+        code: 'SHEET_UNCLEAR',
+        message: expect.stringMatching(/To use "New", hide the other sheets. To use "Old", select it/),
+      });
+      const hidden = buildWorkbook({ Old: { rows: list, state: 'hidden' }, New: current }, { selected: 1 });
+      expect((await read(hidden)).text).toContain('Al Roy');
+    },
+  );
 
   it('gives only the rows that a filter shows, and counts the others', async () => {
     const others = Array.from({ length: 6000 }, (_, index) => [`Pupil ${index}`, '7b']);

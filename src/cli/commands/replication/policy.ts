@@ -83,7 +83,10 @@ async function showPolicy(
   else printPolicies(policies, options, context);
 }
 
-async function findPolicy(api: ApiClient, requestedId: string): Promise<{ view: PolicyView; digest: string }> {
+async function findPolicy(
+  api: ApiClient,
+  requestedId: string,
+): Promise<{ view: PolicyView; digest: string }> {
   const { clusterId } = await selectCluster(api, requestedId);
   const found = (await listPolicies(api)).find(({ view }) => view.clusterId === clusterId);
   if (found) return found;

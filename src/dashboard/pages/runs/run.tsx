@@ -262,7 +262,10 @@ async function fetchCaution(variables: { id: string }) {
   return { ...succeeded, plan: (await send(cautionDocument, variables)).replicationRun };
 }
 
-function RetrySheet({ run, ...props }: { run: RunView } & Pick<FormSheetProps, 'action' | 'success' | 'onClose'>) {
+function RetrySheet({
+  run,
+  ...props
+}: { run: RunView } & Pick<FormSheetProps, 'action' | 'success' | 'onClose'>) {
   const preview = usePreview({ id: run.id }, { load: fetchCaution, delay: 0 });
   return (
     <FormSheet

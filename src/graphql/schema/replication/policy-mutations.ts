@@ -115,7 +115,8 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
     }),
     effects: t.field(effectsField),
     warnings: t.stringList({
-      description: 'Warnings about the policy that would apply, such as a missing pool. Set only in a dry run.',
+      description:
+        'Warnings about the policy that would apply, such as a missing pool. Set only in a dry run.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),

@@ -62,7 +62,8 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       nullable: true,
       description: 'Set if the run is a removal whose retry would delete the last copies of an image.',
       select: { kind: true },
-      resolve: ({ id, kind }, _args, { prisma }) => (kind === 'REMOVAL' ? readRetryCaution(prisma, id) : null),
+      resolve: ({ id, kind }, _args, { prisma }) =>
+        kind === 'REMOVAL' ? readRetryCaution(prisma, id) : null,
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
     startedAt: t.expose('startedAt', {
