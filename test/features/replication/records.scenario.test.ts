@@ -87,6 +87,6 @@ test('the retry of a failed removal has the caution once its replica is the last
   for (const { vmid } of [original, ...others]) await cluster.change({ do: 'remove-guest', vmid });
   await cluster.change({ do: 'broadcast' });
   await cluster.wait(minute);
-  expect(await readRemedies()).toMatch(/"Retry","caution":"[^"]*last copies/);
+  expect(await readRemedies()).toMatch(/then retry","caution":"[^"]*last copies/);
   expect(await readCaution()).toContain('last copies');
 });

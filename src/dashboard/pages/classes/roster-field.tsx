@@ -169,13 +169,7 @@ function RosterPreview({
           value={rosterOptions.hasHeader ?? plan.hasHeader}
           change={(hasHeader) => choose({ hasHeader })}
         />
-        {needsHeader && (
-          <p>
-            <button type="button" onClick={() => choose({ hasHeader: false })}>
-              The list has no heading row
-            </button>
-          </p>
-        )}
+        {needsHeader && <NoHeaderButton onClick={() => choose({ hasHeader: false })} />}
         <ChecksField
           name="nameColumns"
           label="Name columns"
@@ -214,5 +208,16 @@ function RosterPreview({
         items={plan.students.map(({ name, proxmoxUser }) => `${name} (${proxmoxUser ?? 'no Proxmox user'})`)}
       />
     </section>
+  );
+}
+
+/** Answers the question about the first row, because an untouched check box gives no answer. */
+function NoHeaderButton({ onClick }: { onClick: () => void }) {
+  return (
+    <p>
+      <button type="button" onClick={onClick}>
+        The list has no heading row
+      </button>
+    </p>
   );
 }

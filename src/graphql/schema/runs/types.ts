@@ -58,13 +58,6 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       description:
         'Database ID of the run that `retryReplicationRun` started for this run. Null if there is none.',
     }),
-    retryCaution: t.string({
-      nullable: true,
-      description: 'Set if the run is a removal whose retry would delete the last copies of an image.',
-      select: { kind: true },
-      resolve: ({ id, kind }, _args, { prisma }) =>
-        kind === 'REMOVAL' ? readRetryCaution(prisma, id) : null,
-    }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
     startedAt: t.expose('startedAt', {
       type: 'DateTime',
@@ -105,6 +98,15 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     }),
   }),
 });
+
+builder.prismaObjectField('ReplicationRun', 'retryCaution', (t) =>
+  t.string({
+    nullable: true,
+    description: 'Set if the run is a removal whose retry would delete the last copies of an image.',
+    select: { kind: true },
+    resolve: ({ id, kind }, _args, { prisma }) => (kind === 'REMOVAL' ? readRetryCaution(prisma, id) : null),
+  }),
+);
 
 /** The status keeps the negation true for an active run, whose outcome is NULL. */
 const idleRun = {
