@@ -36,6 +36,7 @@ import { createToken } from '../../lib/token.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { ignoreProxmoxError, isProxmoxError } from '../../proxmox/errors.ts';
 import { listLostNames } from '../placements/index.ts';
+import { omitDeletedHolders } from './deleted-holders.ts';
 import { readPolicy } from './effective-policy.ts';
 import { readPlanInput } from './plan-input.ts';
 import { listBaseCopyWarnings } from './plan/base-removals.ts';
@@ -107,7 +108,9 @@ export async function removeReplicas(
   const { storage } = selection;
   const retirement = context && storage ? { context, storage, facts, removed, lastCopies } : undefined;
   const exclusion = excludeSources ? planSourceExclusion(selection, selected, templates) : noExclusion;
-  const images = { templates, availability, selected: removed };
+  const recorded = { templates, availability, selected: removed };
+  // Only a selection by VMID has not begun with a scan.
+  const images = keepsLastCopy ? recorded : await omitDeletedHolders(cluster.client, recorded);
   const loss = describeImageLosses(listImageLosses(images));
   const caution = loss && `${loss}.`;
   const warnings = [
