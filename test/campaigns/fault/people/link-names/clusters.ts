@@ -18,6 +18,8 @@ export interface Made {
   readonly sitting: number;
   /** Whether it came straight from a backup, so that nobody but people can tell how old its image is. */
   readonly isRestored: boolean;
+  /** Whether that backup has the notes of a copy, so that it may be the copy's own, restored with `--unique`. */
+  readonly hasCopyNotes: boolean;
   name: string;
   /** `deleted` leaves its copies behind. People have `abandoned` it if they have replaced it or removed those too. */
   state: 'present' | 'deleted' | 'abandoned';
@@ -106,6 +108,7 @@ export class LinkedClusters {
       image: `${side.clusterId}-image-${serial}`,
       sitting: this.sitting,
       isRestored,
+      hasCopyNotes: isRestored && from?.config['description'] !== undefined,
       state: 'present',
       ownsName: false,
       rivals: [],

@@ -37,7 +37,16 @@ export function listCauses(clusters: LinkedClusters): Cause[] {
     ...clusters.listMade(target, 'present', 'deleted').flatMap((own) => listNamesakeCauses(own, clusters)),
     ...clusters.made.flatMap((made) => listRemainCauses(made, clusters)),
     ...clusters.made.flatMap((made) => listBackupCauses(made, clusters)),
+    ...clusters.made.flatMap(listUnverifiedCauses),
   ];
+}
+
+/** A backup with the notes of a copy waits until people adopt it, and a warning must say so. */
+function listUnverifiedCauses({ side, name, vmid, state, hasCopyNotes }: Made): Cause[] {
+  if (!hasCopyNotes || state !== 'present') return [];
+  const affects: Cause['affects'] = (intent) =>
+    intent.name === name && (intent.origin ?? intent).clusterId === side.clusterId;
+  return [{ codes: ['UNVERIFIED'], mentions: [name, String(vmid)], affects }];
 }
 
 /** The target's own template keeps the source's image from a name. A note is enough if it may be as new as that image. */

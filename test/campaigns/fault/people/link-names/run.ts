@@ -71,6 +71,8 @@ async function takeSteps(
 /** The target gives up its names, and the remains of deleted templates are removed. Nothing then excuses a defect. */
 async function converge(clusters: LinkedClusters, log?: Log): Promise<Violation[]> {
   log?.('converge');
+  for (const made of clusters.made)
+    if (made.hasCopyNotes && made.state === 'present') await clusters.delete(made);
   for (const own of clusters.listMade(target, 'present'))
     if (clusters.find(source, own.name)) await clusters.rename(own, `own-${own.vmid}`);
   for (const made of clusters.made.filter(({ state }) => state !== 'present'))
