@@ -94,8 +94,9 @@ describe('replicas that have lost their name to a backup are a warning after ten
     for (const { vmid, node } of site.listGuests())
       if (node === 'pve1' && vmid !== 300) await site.delete(vmid);
     if (change === 'rebuilt') await site.delete(300);
+    // No update in place can set `startup`, so it needs a new copy.
     if (change === 'edited')
-      await simulator.control({ do: 'set-guest', vmid: 300, config: { ostype: 'win11' } });
+      await simulator.control({ do: 'set-guest', vmid: 300, config: { startup: 'order=1' } });
     else await site.make(299, 'new');
     await simulator.control({ do: 'start-backup', node: 'pve1', msPerGuest: 15 * minute });
     await hub.wait(9 * minute);
