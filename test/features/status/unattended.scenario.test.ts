@@ -6,6 +6,7 @@ import { loadConfig } from '../../../src/config/loader.ts';
 import { familySchema } from '../../../src/features/families/index.ts';
 import { revokeVersion } from '../../../src/features/families/revocations.ts';
 import { acquireLease } from '../../../src/jobs/lease.ts';
+import { roles } from '../../../src/proxmox/privileges.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
 import { runHubInProcess } from '../../cli/support.ts';
@@ -29,6 +30,9 @@ async function openLab(family: object = {}) {
 
 test('without a server, status gives the age of its data, and old data is an error unless offline', async () => {
   const lab = await openLab();
+  // With an older role, the doctor prints the grant, and a command is never wrapped.
+  await lab.apply({ do: 'set-role', role: { id: 'TemplateHub', privileges: roles.TemplateHub } });
+  await lab.apply({ do: 'set-acl', acl: { path: '/', id: 'hub@pve', role: 'TemplateHub' } });
   await lab.run();
   expect(await lab.ahead(5 * hour, ['status'])).toMatchObject({
     code: 0,
