@@ -2,6 +2,7 @@
 import { whereRole } from '../../domain/template-role.ts';
 import { isTrusted } from '../../domain/trust.ts';
 import type { Database } from '../../store/database.ts';
+import { isConvertedSincePreviousScan } from '../lineage/discovery-order.ts';
 import { marksCopy } from '../lineage/marker.ts';
 import {
   isNewlyDiscovered,
@@ -30,6 +31,7 @@ import {
 } from './unconverted.ts';
 
 interface Scan {
+  readonly prisma: Database;
   readonly observation: ClusterObservation;
   readonly context: JudgementContext;
   readonly templates: ReadonlyMap<number, ObservedTemplate>;
@@ -56,6 +58,7 @@ export async function addRebuilds(
     orderBy: { id: 'asc' },
   });
   const scan: Scan = {
+    prisma,
     observation,
     context,
     templates: new Map(observation.templates.map((template) => [template.vmid, template])),
@@ -134,12 +137,29 @@ async function decideClaim(template: ObservedTemplate, claim: PoolClaim, scan: S
   const { vmid, name } = template;
   if (template.isPoolUnknown || !isInUse(template, observation)) return claim;
   const row = originals.get(vmid);
-  const pool = findOmittedPool(toProfile(template, row, observation.at), listPredecessors(template, scan));
+  const predecessors = listPredecessors(template, scan);
+  const pool = findOmittedPool(toProfile(template, row, observation.at), predecessors);
   const history = template.history ?? (isNewlyDiscovered(template, row) ? undefined : row?.history);
   if (pool === undefined) return history ? { ...claim, decidedFor: name } : claim;
+  if (!row && (await mayBeOlder(template, predecessors, scan))) return { ...claim, decidedFor: name };
   const isAllowed = await mayTakeName(observation, vmid, context);
   if (isAllowed === undefined) return claim;
   return { decidedFor: name, inherited: isAllowed ? { name, pool } : claim.inherited };
+}
+
+/** Returns whether a newly found original may have been on its node, which could not be read, when a predecessor was found. */
+async function mayBeOlder(
+  template: ObservedTemplate,
+  predecessors: readonly Predecessor[],
+  { prisma, observation: { clusterId } }: Scan,
+): Promise<boolean> {
+  if (isConvertedSincePreviousScan(template)) return false;
+  const node = await prisma.node.findFirst({
+    where: { clusterId, name: template.node },
+    select: { unreadSince: true },
+  });
+  const since = node?.unreadSince?.getTime() ?? Infinity;
+  return predecessors.some(({ discoveredAt }) => discoveredAt >= since);
 }
 
 function isInUse(template: ObservedTemplate, { trust }: ClusterObservation): boolean {
