@@ -10,6 +10,7 @@ export { checkLinks } from './checks/links.ts';
 export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, buildGrant } from './checks/grants.ts';
 export { readGrant } from './checks/privileges.ts';
+export { findMissingFeaturePrivileges } from './checks/readiness.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { checkSideEffects } from './checks/side-effects.ts';
 export { checkSnippets } from './checks/snippets.ts';

@@ -3,6 +3,7 @@ import type { ClusterConfig } from '../../../config/config.ts';
 import { parseToken } from '../../../domain/account.ts';
 import {
   buildAccountCommands,
+  findMissingFeaturePrivileges,
   readGrant,
   reportOn,
   type CheckResult,
@@ -11,9 +12,9 @@ import { validatePolicy } from '../../../features/placements/index.ts';
 import { stagingContent, stagingStorage } from '../../../guests/index.ts';
 import { quoteShell, wrapShell } from '../../../lib/shell.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { findMissingGuestPrivileges } from '../../../proxmox/endpoints/access.ts';
+import { findMissingGuestPrivileges, getPermissions } from '../../../proxmox/endpoints/access.ts';
 import { listStorageDefinitions } from '../../../proxmox/endpoints/storages.ts';
-import { classPrivileges, requiredTo, studentRole } from '../../../proxmox/privileges.ts';
+import { classPrivileges, studentRole } from '../../../proxmox/privileges.ts';
 import { hasBehavior } from '../../../proxmox/versions.ts';
 import { promptList, type Goal, type SetupContext } from './prompts.ts';
 
@@ -72,17 +73,24 @@ export async function checkGoals(
   const checks: CheckResult[] = [];
   const { pool } = validatePolicy(replication ?? {});
   const path = pool === undefined ? '/vms' : `/pool/${pool}`;
-  for (const [goal, feature, privileges, roles] of [
-    ['images', 'builds', requiredTo.buildTemplates, []],
-    ['classes', 'classes', classPrivileges, [studentRole]],
-  ] as const) {
-    const missing = goals.has(goal)
-      ? await findMissingGuestPrivileges(client, { pool, privileges, roles })
-      : [];
-    if (missing.length === 0) continue;
-    const { commands, cause } = await readGrant(client, [{ path, privileges: missing, feature }]);
+  const report = async (goal: Goal, feature: string, needs: Parameters<typeof readGrant>[1]) => {
+    if (needs.length === 0) return;
+    const { commands, cause } = await readGrant(client, needs);
     const message = `privileges for ${feature} are missing${cause}`;
     checks.push(reportOn(goal).fail('PRIVILEGE_MISSING', message, commands));
+  };
+  if (goals.has('images') && !client.isRoot) {
+    const use = { replication: false, links: false, builds: true, classes: false };
+    await report('images', 'builds', findMissingFeaturePrivileges(use, await getPermissions(client), pool));
+  }
+  if (goals.has('classes')) {
+    const needs = { pool, privileges: classPrivileges, roles: [studentRole] };
+    const privileges = await findMissingGuestPrivileges(client, needs);
+    await report(
+      'classes',
+      'classes',
+      privileges.length > 0 ? [{ path, privileges, feature: 'classes' }] : [],
+    );
   }
   if (!goals.has('images')) return checks;
   const storages = await listStorageDefinitions(client);
