@@ -111,8 +111,7 @@ export async function removeReplicas(
   const recorded = { templates, availability, selected: removed };
   // Only a selection by VMID has not begun with a scan.
   const images = keepsLastCopy ? recorded : await omitDeletedHolders(cluster.client, recorded);
-  const loss = describeImageLosses(listImageLosses(images));
-  const caution = loss && `${loss}.`;
+  const caution = describeImageLosses(listImageLosses(images))?.concat('.');
   const warnings = [
     ...(caution ? [caution] : []),
     ...exclusion.warnings,
