@@ -1,6 +1,7 @@
 /**
- * Finds the misplaced replicas: those that other people can use than their original. A copy does not inherit the ACL
- * entries of its original (`clone_vm` in qemu-server), and stays in its pool when the original moves. It is pure.
+ * Finds the misplaced replicas: those that are open to more users than their original, or closed to a user who may
+ * clone it. A copy does not inherit the ACL entries of its original (`clone_vm` in qemu-server), and stays in its pool
+ * when the original moves. This module is pure.
  */
 import type { GuestAccess, GuestLocation, HeldPrivilege } from '../proxmox/guest-access.ts';
 import { requiredTo } from '../proxmox/privileges.ts';

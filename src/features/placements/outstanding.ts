@@ -139,7 +139,7 @@ function describeCopy(
   const { isPossible, retryAt } = assessWork(planBlockers, failure, now);
   // If the node can already clone the template, the copy is for an alias that has moved.
   const isForAlias = isUsable && !missingReplica.misplaced && hasCurrentReplica(original);
-  // Each move to another pool makes new work.
+  // The original's pool is part of the fingerprint, so that each move to another pool counts as a new change.
   const access = missingReplica.misplaced
     ? `${original.pool} ${missingReplica.misplaced[0]?.integrityCode}`
     : '';

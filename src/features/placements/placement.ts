@@ -97,7 +97,7 @@ export interface MissingReplica extends StatusWithReason {
   readonly isAdditional?: boolean;
   /** The misplaced replicas that serve the node until it has the new one. */
   readonly misplaced?: readonly PlacementGuest[];
-  /** Whether the copy waits for a task that has locked its original. */
+  /** Whether a blocker, such as a lock on the original, delays the replacement of the misplaced replicas. */
   readonly isDelayed?: boolean;
 }
 
@@ -170,7 +170,8 @@ export function computePlacement(facts: PlacementFacts): NodePlacement {
   const prefersReplica = original.hasStaleBase && upToDate.some((replica) => !findUnusableReason(replica));
   const guest = hasOriginal && !prefersReplica ? original : bestReplica;
 
-  // A node that has the template may still lack a replica, as `MissingReplica` says. That does not change its status.
+  // A node that has the template may still need a replica, for example to replace a misplaced one. That does not
+  // change the node's status.
   const hasTemplate = hasOriginal || upToDate.length > 0;
   const lacksReplica = !hasTemplate || (!exclusion && wellPlaced.length < requirement.replicas);
   const missingReplica = lacksReplica
@@ -387,7 +388,7 @@ export function awaitsRun(missingReplica: MissingReplica, exclusion: Requirement
   return isLacking && isUnblocked && isWanted(missingReplica, exclusion);
 }
 
-/** Returns whether the replica that a node lacks is being copied, or will be without waiting for anything but its turn. */
+/** Returns whether the replica that a node lacks is being copied, or is due to be copied with nothing blocking it. */
 export function expectsReplica(
   { missingReplica, isImminent }: NodePlacement,
   isReplicating: boolean,

@@ -109,7 +109,7 @@ export async function removeReplicas(
   const retirement = context && storage ? { context, storage, facts, removed, lastCopies } : undefined;
   const exclusion = excludeSources ? planSourceExclusion(selection, selected, templates) : noExclusion;
   const recorded = { templates, availability, selected: removed };
-  // Only a selection by VMID has not begun with a scan.
+  // A removal by VMID does not begin with a scan, so the inventory may still list a guest that was deleted since.
   const images = keepsLastCopy ? recorded : await omitDeletedHolders(cluster.client, recorded);
   const caution = describeImageLosses(listImageLosses(images))?.concat('.');
   const warnings = [

@@ -51,7 +51,10 @@ export interface TemplateProfile extends Readonly<z.output<typeof profileSchema>
   readonly isEstimate?: boolean;
 }
 
-/** Returns the pool in which an original competes for its name. Only `pool` matters to permissions and selectors. */
+/**
+ * Returns the pool in which an original competes for its name: its own, or the one that it inherited in a rebuild.
+ * Permissions depend only on its own pool.
+ */
 export function getHomePool({
   pool,
   inheritedPool,

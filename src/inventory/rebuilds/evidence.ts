@@ -116,7 +116,7 @@ async function renewClaim(template: ObservedTemplate, scan: Scan): Promise<Obser
   const decided = claim.decidedFor === name ? claim : await decideClaim(template, claim, scan);
   const inherited = getInheritedPool(decided, name);
   if (inherited === undefined) return { ...decided, affected: undefined };
-  // The scan of a cluster without replicas has not read the permissions.
+  // In a cluster without replicas, the scan that first finds an inherited pool may not have read the permissions.
   const access = scan.observation.access?.guests ?? (await scan.context.readPermissions()).access;
   return typeof access === 'object'
     ? { ...decided, affected: findAffected(access, vmid, inherited) }

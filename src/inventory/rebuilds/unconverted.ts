@@ -8,7 +8,10 @@ import { isIncompleteName } from '../lineage/incomplete-name.ts';
 import type { TemplateRow } from '../template-rows.ts';
 import { isWaitingSince } from '../waiting-period.ts';
 
-/** A script that deletes the original has created the next guest by then. Someone who rolls back has not. */
+/**
+ * How soon after an original's deletion a new guest must appear to count as prompt. A rebuild script creates its guest
+ * within this time, whereas someone who deletes the original to roll back does not.
+ */
 const promptMs = 2 * 60_000;
 
 export const rebuildGuestSchema = z.object({

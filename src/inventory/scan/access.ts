@@ -7,7 +7,10 @@ import { parsePoolClaim } from '../rebuilds/pool-claim.ts';
 import { readVerdict } from '../trust/verdict.ts';
 import type { ObserveOptions, TrackedTemplate } from './scanner.ts';
 
-/** Reads the permissions of a cluster that has replicas, or an original that `dependsOnPool`. */
+/**
+ * Adds the cluster's permissions to an observation, if they are needed: the cluster has replicas, or an original has
+ * moved to another pool or was rebuilt without its pool.
+ */
 export async function addAccess(
   observation: ClusterObservation,
   options: Pick<ObserveOptions, 'client' | 'cache' | 'known' | 'signal'>,
